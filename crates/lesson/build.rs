@@ -1,4 +1,5 @@
-//! Embeds the lessons of `lessons`, and the chapters of `course.txt`.
+//! Embeds the lessons of `lessons`, the chapters of `course.txt`, and the files of `editions` and
+//! `releases`.
 
 use std::path::{Path, PathBuf};
 
@@ -12,6 +13,28 @@ fn main() {
     lessons.sort_by_key(|file| course.iter().take_while(|id| ***id != stem(file)).count());
     let lesson = |id: &str, text: &str| format!("({id:?}, {text})");
     write("lessons.rs", &texts(&lessons, lesson));
+    write_editions();
+    write("releases.rs", &texts(&files(Path::new("releases"), "txt"), |_, text| text.to_string()));
+}
+
+/// Writes the index of the editions apart from their texts, which the page loads on demand.
+fn write_editions() {
+    let (mut index, mut links) = (Vec::new(), Vec::new());
+    for edition in 1..=files(Path::new("editions"), "txt").len() {
+        let file = PathBuf::from(format!("editions/{edition}.txt"));
+        for (line, text) in content(&read(&file)) {
+            let [id, fingerprint, link] = text.split(' ').collect::<Vec<_>>()[..] else {
+                fail(&file, line, "expected an id, a fingerprint and a link");
+            };
+            let place = links.len();
+            index.push(format!(
+                "Kept {{ edition: {edition}, id: {id:?}, fingerprint: {fingerprint:?}, place: {place} }}"
+            ));
+            links.push(format!("{link:?}"));
+        }
+    }
+    write("editions.rs", &slice(index.into_iter()));
+    write("edition_links.rs", &slice(links.into_iter()));
 }
 
 #[derive(Default)]

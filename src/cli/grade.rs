@@ -4,13 +4,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use clap::Args;
+use clap::{Args, ValueEnum};
 
 use super::progress::Progress;
 use super::{Out, Verdict, course, input, lesson, remark};
-use crate::lesson::gradebook::Gradebook;
+use crate::lesson::gradebook::{Columns, Gradebook};
 use crate::lesson::inbox::{self, Delivery, FILE_MAX};
 use crate::lesson::{Step, hand_in};
+use crate::scenario::diagnostic::quote;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -31,6 +32,19 @@ pub struct Options {
     /// Tests code with the seeds from this one on, in place of those of each task
     #[arg(long, value_name = "SEED")]
     first: Option<u64>,
+    /// The last columns of the table
+    #[arg(long, value_name = "WHICH", default_value = "standard")]
+    columns: ColumnsName,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum ColumnsName {
+    /// End with `remark`, and take no name from an export, as version 0.1.0 did
+    Plain,
+    /// Add `identity` if an export names students
+    Standard,
+    /// Always add `identity` and `platform_id`
+    Ids,
 }
 
 /// Prints a row for each hand-in. One that cannot be graded gets a row that says why.
@@ -69,7 +83,15 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     }
     drop(progress);
 
-    out.text(&book.csv());
+    for row in book.rows().iter().filter(|row| row.is_unverified()) {
+        let student = quote(row.student());
+        remark(&format!("{student} has an unverified mark, because an engine was corrected since"));
+    }
+    out.text(&book.csv_with(match options.columns {
+        ColumnsName::Plain => Columns::Plain,
+        ColumnsName::Standard => Columns::Standard,
+        ColumnsName::Ids => Columns::Ids,
+    }));
     let ungraded = book.rows().iter().filter(|row| !row.is_graded).count();
     if ungraded > 0 {
         let all = book.rows().len();

@@ -6,18 +6,19 @@ use clap::Args;
 use serde_json::json;
 
 use super::input::{self, Input, Loaded};
-use super::{Out, Verdict, course, lesson};
+use super::{Out, Verdict, course, lesson, remark};
+use crate::player::site_address;
 use crate::scenario::link::{self, Position, Target};
 use crate::scenario::units;
 use crate::types::{Span, Time};
 
 const LINK_EXAMPLES: &str = "\
-The link starts with `#`: append it to the address of the page.
-Given the link of a lesson or a course, this prints its file, as `open` does.
+Without `--url`, the link starts with `#`: append it to the address of the page.
+Given the link of a lesson or a course, and no `--url`, this prints its file, as `open` does.
 
 Examples:
   interleave link ping-first --at 100ms
-  interleave link my-lesson.md";
+  interleave link my-lesson.md --url https://example.org/lab/";
 
 /// Packs a scenario, a lesson or a course into a link
 #[derive(Args)]
@@ -28,6 +29,9 @@ pub struct LinkOptions {
     /// Open the run at this time, such as `1.5s`
     #[arg(long, value_name = "T", value_parser = units::read_time)]
     at: Option<Time>,
+    /// The public address of the site, with which the link begins
+    #[arg(long, value_parser = read_url)]
+    url: Option<String>,
     /// Print JSON
     #[arg(long)]
     json: bool,
@@ -56,17 +60,29 @@ pub fn link(options: LinkOptions, out: &mut Out) -> Result<Verdict, String> {
         Loaded::Lesson(_) | Loaded::Course(_) if options.at.is_some() => {
             return Err("--at: a lesson opens at its first step".to_string());
         }
-        Loaded::Lesson(text) | Loaded::Course(text) if lesson::is_packed(word) => {
+        Loaded::Lesson(text) | Loaded::Course(text)
+            if lesson::is_packed(word) && options.url.is_none() =>
+        {
             return Ok(print_lesson(None, &text, options.json, out));
         }
         Loaded::Lesson(text) => lesson::link(word, &text)?,
         Loaded::Course(text) => course::link(word, &text)?,
     };
+    if let Some(place) = options.url.as_deref().and_then(site_address::private_place) {
+        remark(&format!("warning: this link leads to {place}, so others cannot open it"));
+    }
+    let link = options.url.unwrap_or_default() + &link;
     match options.json {
         true => out.json(&json!({ "link": link, "characters": link.len() })),
         false => out.line(link),
     }
     Ok(Verdict::Good)
+}
+
+/// Keeps parameters such as `?embed=1`.
+fn read_url(typed: &str) -> Result<String, String> {
+    let address = typed.trim().split('#').next().unwrap_or_default();
+    Ok(site_address::read(address)? + address.find('?').map_or("", |at| &address[at..]))
 }
 
 fn scenario_link(input: &Input, at: Option<Time>) -> Result<String, String> {

@@ -171,6 +171,16 @@ fn a_name_stays_text_in_a_spreadsheet() {
         ["=A1", "+1", "-A1", "@A1", "＝A1", "007", "1e5", "3/4", "$5", "(5)", "#N/A", "TRUE"];
     let dates = ["12:30", "SEPT2", "May 5", "Monday, May 5, 2025 3:00 PM", "März-24", "CHF 5"];
     let ids = ["s1234567", "r0123456", "ab12cde", "maria99", "jan123456", "Group 7", "u12@uni.no"];
+    let exported = [
+        "Jan Li, 2106",
+        "Иван Петров, 21",
+        "王伟, 2102",
+        "Иван, s1001",
+        "O’Brien, 2",
+        "Jo\u{308}rg 7",
+    ];
+    cells.extend(exported.map(|name| (name, name.to_string())));
+    cells.extend(["May, 2026", "май, 2026", "五月, 2026"].map(|date| (date, format!("'{date}"))));
     cells.extend(ids.map(|name| (name, name.to_string())));
     cells.extend(values.into_iter().chain(dates).map(|name| (name, format!("'{name}"))));
 
@@ -252,11 +262,15 @@ fn the_files_that_people_save_are_graded() {
 }
 
 #[test]
-fn equal_links_are_marked_and_keep_their_rows() {
+fn equal_links_are_marked_and_have_a_row_for_each_sender() {
     let link = format!("https://example.org/{}", link_of(LESSON, "", |_| ()));
     let twice = "the same link is in 2 rows";
     for gap in ["\n", " ", ", ", "\nBob: ", "</p><p>", ">\n<"] {
-        assert_eq!(remarks(&book(&[("", &[&format!("{link}{gap}{link}")])])), [twice; 2], "{gap}");
+        assert_eq!(
+            remarks(&book(&[("", &[&format!("{link}{gap}{link}")])])),
+            ["the hand-in has this link 2 times"],
+            "{gap}"
+        );
     }
 
     let class = book(&[("Ann", &[&link]), ("Bob", &[&link]), ("Cem", &["Sorry, next week."])]);

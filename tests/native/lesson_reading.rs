@@ -102,10 +102,14 @@ fn a_misspelt_block_is_an_error_and_its_answers_are_never_shown() {
         assert!(!shown(&lesson).contains("done = 1"), "{opening}");
         assert_eq!(interleave_with(&["link", "-"], text.as_bytes()).status.code(), Some(2));
     }
-    for (right, wrong) in [("scenario", "senario"), ("stage", "stages"), ("exercise", "excercise")]
-    {
-        let text = changed(TEMPLATE, &[(&format!("```{right}"), &format!("```{wrong}"))]);
-        assert_errors(&text, &[(wrong, &format!("did you mean `{right}`?"))]);
+    let text = changed(TEMPLATE, &[("```exercise", "```excercise")]);
+    assert_errors(&text, &[("excercise", "did you mean `exercise`?")]);
+    // These have no answers, so they are shown as code.
+    for (right, wrong) in [("scenario", "senario"), ("stage", "stages")] {
+        let (_, printed) =
+            check(changed(TEMPLATE, &[(&format!("```{right}"), &format!("```{wrong}"))]));
+        let advice = format!("advice: unknown block `{wrong}`; did you mean `{right}`?");
+        assert!(printed.contains(&advice), "{printed}");
     }
 }
 
@@ -428,7 +432,8 @@ fn an_error_causes_no_second_one() {
 
 #[test]
 fn a_flood_of_problems_is_cut_short_and_keeps_its_errors() {
-    let text = ending_in(&format!("{}```predikt\n```", "<b>a</b>\n\n".repeat(5_000)));
+    let text =
+        ending_in(&format!("{}```predikt\nchoice: A | b\n```", "<b>a</b>\n\n".repeat(5_000)));
     let (code, printed) = check(text);
     assert_eq!((code, printed.lines().count()), (1, 201));
     assert!(printed.contains("`predikt`") && printed.contains("4801 more problems"), "{printed}");

@@ -25,6 +25,7 @@ mod explore;
 mod flexible_quorums;
 mod hermitage;
 mod homework;
+mod homework_files;
 mod imports;
 mod inbox;
 mod isolation_histories;

@@ -193,6 +193,7 @@ fn a_handout_has_every_task_and_tells_the_answers_only_on_request() {
             Task::Exercise(exercise) => (&exercise.goal, &exercise.why),
             _ => continue,
         };
+        let asked = asked.trim_end_matches("Click it.");
         assert!(tasks.contains(asked) && solutions.contains(asked), "{asked}");
         assert!(!tasks.contains(why) && solutions.contains(why), "{why}");
     }
@@ -203,6 +204,17 @@ fn a_handout_has_every_task_and_tells_the_answers_only_on_request() {
     let pictures = |page: &str| page.matches("<svg").count();
     assert!(10 < pictures(&tasks) && pictures(&tasks) < pictures(&solutions));
     assert!(!tasks.contains("<script"));
+    check_paper(&tasks);
+}
+
+/// Every question stands in one section with its picture, and nothing asks for a pointer.
+fn check_paper(page: &str) {
+    let sections = page.split("<section>").filter_map(|it| it.split("</section>").next());
+    for section in sections.filter(|section| section.contains(r#"class="question""#)) {
+        assert!(section.contains("<figure"), "{section}");
+    }
+    let mut words = page.split(|letter: char| !letter.is_alphabetic()).map(str::to_lowercase);
+    assert_eq!(words.find(|word| word == "click" || word == "tap"), None);
 }
 
 #[test]
@@ -210,6 +222,7 @@ fn every_lesson_of_ours_prints_and_its_order_of_choices_tells_nothing() {
     let lines: String = TEXTS.iter().flat_map(|(id, _)| ["lesson: ", id, "\n"]).collect();
     let course = read(&format!("course: All\n{lines}"));
     let page = print(&course, Edition::Solutions);
+    check_paper(&page);
     let lists = page.split(r#"<ul class="choices">"#).skip(1);
     let first = lists.filter(|list| list.starts_with(r#"<li class="right">"#)).count();
 

@@ -40,7 +40,7 @@ pub fn grade(lesson: &Lesson, results: &Results) -> Result<Grade, String> {
     lesson.check_interpreter()?;
     let mut replays = Replays::new(lesson, None);
     while replays.test_code(results) {}
-    Ok(replays.grade(lesson, results))
+    Ok(replays.grade(lesson, results, |_, _| false))
 }
 
 /// Why results with the title of a lesson and another fingerprint are not graded.
@@ -80,18 +80,32 @@ impl Replays {
         self.code.get(&record.step)?.get(record.solution.as_ref()?.code()?)
     }
 
-    /// Grades results that have the fingerprint of the lesson, and whose code is tested.
-    pub fn grade(&mut self, lesson: &Lesson, results: &Results) -> Grade {
+    /// Grades results that have the fingerprint of the lesson, and whose code is tested. Where the replay
+    /// contradicts a record, `keeps_claim` gets it with the number of its task, and decides.
+    pub fn grade(
+        &mut self,
+        lesson: &Lesson,
+        results: &Results,
+        mut keeps_claim: impl FnMut(usize, &Record) -> bool,
+    ) -> Grade {
         let mut grade = Grade::default();
-        for place in lesson.tasks() {
+        for (task, place) in lesson.tasks().enumerate() {
             let record = results.answer_in(place);
-            let mark = record.map(|record| self.mark(&lesson.steps[place], record));
+            let mut mark = record.map(|record| self.mark(&lesson.steps[place], record));
+            let claim =
+                record.filter(|it| it.right != (mark == Some(Ok(true))) && keeps_claim(task, it));
+            if let Some(record) = claim {
+                mark = Some(Ok(record.right));
+            }
             grade.marks.push(mark.as_ref().map(|mark| *mark == Ok(true)));
 
             let mut remark =
                 |text: &str| grade.remarks.push(format!("in step {}, {text}", place + 1));
             if record.is_some_and(|record| record.shown) {
                 remark("the solution was shown");
+            }
+            if claim.is_some() {
+                remark("the mark is unverified: the engine was corrected after the student’s run");
             }
             if let Some(Err(why)) = mark {
                 remark(&why);

@@ -23,6 +23,9 @@ pub const PREFIX: &str = "#/result/";
 /// The number of characters in which two links differ: the version, the length and the checksum.
 const HEAD: usize = 10;
 
+/// The number of introductions of a repeated link that a remark can name.
+const INTRODUCTIONS_MAX: usize = 100;
+
 /// What a result link says.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
@@ -115,7 +118,7 @@ fn pack(json: &str) -> Result<String, String> {
 /// Returns what each result link in a text says, or why it is damaged. A link that is repeated,
 /// also as a shortened label, is returned once.
 pub fn read_all(text: &str) -> Vec<Result<HandIn, String>> {
-    find(&[text], Repeats::Join).iter().map(|found| read(&found.json()?)).collect()
+    find(&[text]).iter().map(|found| read(&found.json()?)).collect()
 }
 
 /// Like [`read_all`], for links of single lessons. The link of a course gives an error.
@@ -138,25 +141,25 @@ pub(super) fn read(json: &str) -> Result<HandIn, String> {
     Ok(HandIn { name, course, lessons, revisions })
 }
 
-/// What to do with a link that a text has several times.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Repeats {
-    /// Find it once.
-    Join,
-    /// Find it each time.
-    Keep,
-}
-
 /// A link that is found, but not yet unpacked.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Found {
     /// What follows the prefix in each of its copies. Some may be damaged.
     copies: Vec<String>,
     /// The number of repeats that it stands for.
     pub times: usize,
+    /// The different words that introduce it, such as `Ada` in `Ada: LINK`.
+    pub introductions: Vec<String>,
 }
 
 impl Found {
+    /// One of its repeats.
+    pub fn single(&self) -> Found {
+        let intact = self.copies.iter().find(|rest| packed::decode(rest).is_ok());
+        let copies = Vec::from_iter(intact.or(self.copies.first()).cloned());
+        Found { copies, times: 1, introductions: Vec::new() }
+    }
+
     /// Returns the text of an intact copy, or why the first one is damaged.
     pub fn json(&self) -> Result<String, String> {
         let mut copies = self.copies.iter().map(|rest| packed::decode(rest));
@@ -165,59 +168,64 @@ impl Found {
     }
 }
 
-/// Finds the links in some texts, in order. A link in a further text is a copy, as in the second
+/// Finds the links in some texts, each once, in order. A link in a further text is a copy, as in the second
 /// form of a mail, and no repeat.
-pub(super) fn find(texts: &[impl AsRef<str>], repeats: Repeats) -> Vec<Found> {
+pub(super) fn find(texts: &[impl AsRef<str>]) -> Vec<Found> {
     let mut found: Vec<Found> = Vec::new();
-    // For each head, its places in `found`.
-    let mut places: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    // For each head, its place in `found`.
+    let mut places: BTreeMap<String, usize> = BTreeMap::new();
     for text in texts {
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-        for (head, copies) in mentions(text.as_ref()) {
+        for (head, copies, words) in mentions(text.as_ref()) {
             let count = counts.entry(head.clone()).or_default();
-            let (nth, times) = if repeats == Repeats::Join { (0, *count + 1) } else { (*count, 1) };
             *count += 1;
-            let places = places.entry(head).or_default();
-            if nth == places.len() {
-                places.push(found.len());
+            let place = *places.entry(head).or_insert(found.len());
+            if place == found.len() {
                 found.push(Found::default());
             }
-            let link = &mut found[places[nth]];
+            let link = &mut found[place];
             link.copies.extend(copies);
-            link.times = link.times.max(times);
+            if !words.is_empty()
+                && link.introductions.len() < INTRODUCTIONS_MAX
+                && !link.introductions.contains(&words)
+            {
+                link.introductions.push(words);
+            }
+            link.times = link.times.max(*count);
         }
     }
 
     // A label may end before its head does, and its address may be in another text.
-    for (short, labels) in places.iter().filter(|(head, _)| head.len() < HEAD) {
+    for (short, place) in places.iter().filter(|(head, _)| head.len() < HEAD) {
         let is_label = |rest: &String| {
             rest.strip_prefix(short).is_some_and(|it| it.starts_with('…') || it.starts_with(".."))
         };
         let next = places.range::<String, _>(short..).nth(1);
         if next.is_some_and(|(head, _)| head.starts_with(short)) {
-            labels.iter().for_each(|place| found[*place].copies.retain(|rest| !is_label(rest)));
+            found[*place].copies.retain(|rest| !is_label(rest));
         }
     }
     found.retain(|link| !link.copies.is_empty());
     found
 }
 
-/// Returns the head and the copies of each link in a text. An address and its label are one link.
-fn mentions(text: &str) -> Vec<(String, Vec<String>)> {
+/// Returns the head, the copies and the introduction of each link in a text. An address and its label
+/// are one link.
+fn mentions(text: &str) -> Vec<(String, Vec<String>, String)> {
     // No link has a `=`, so one at the end of a line is a soft line break of a mail.
     let text = text.replace("=\r\n", "").replace("=\n", "");
     let text = text.replace("%2523", "#").replace("%23", "#");
 
-    let mut mentions: Vec<(String, Vec<String>)> = Vec::new();
+    let mut mentions: Vec<(String, Vec<String>, String)> = Vec::new();
     let mut is_paired = false;
-    for piece in text.split('#') {
+    for (before, piece) in std::iter::once("").chain(text.split('#')).zip(text.split('#')) {
         let Some(rest) = packed::find(&format!("#{piece}"), PREFIX) else { continue };
         let letters = rest.chars().filter(|letter| !letter.is_whitespace());
         let in_link = |letter: &char| letter.is_ascii_alphanumeric() || "-_.".contains(*letter);
         let head: String = letters.take(HEAD).take_while(in_link).collect();
         let head = head.split("..").next().unwrap_or_default().trim_end_matches('.').to_string();
         match mentions.last_mut() {
-            Some((known, copies))
+            Some((known, copies, _))
                 if is_paired && (known.starts_with(&head) || head.starts_with(&**known)) =>
             {
                 *known = head.max(known.clone());
@@ -225,12 +233,24 @@ fn mentions(text: &str) -> Vec<(String, Vec<String>)> {
                 is_paired = false;
             }
             _ => {
-                mentions.push((head, vec![rest]));
+                mentions.push((head, vec![rest], introduction(before)));
                 is_paired = leads_to_label(piece);
             }
         }
     }
     mentions
+}
+
+/// Returns the words before a link, in its line or above it, if they are as short as a name.
+fn introduction(before: &str) -> String {
+    const NAME_MAX: usize = 60;
+
+    let lines = before.trim_end_matches(|letter: char| !letter.is_whitespace()).rsplit('\n');
+    let mut lines = lines.map(|line| line.trim_matches(|letter: char| !letter.is_alphanumeric()));
+    let is_telling =
+        |words: &&str| !["", "link", "url"].iter().any(|it| words.eq_ignore_ascii_case(it));
+    let words = lines.find(is_telling).unwrap_or_default();
+    if words.len() <= NAME_MAX { words.to_string() } else { String::new() }
 }
 
 /// Returns true if the text from one `#` to the next joins an address and its label, as in

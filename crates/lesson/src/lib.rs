@@ -11,6 +11,8 @@ pub mod code;
 pub mod course;
 pub mod definitions;
 pub mod direction;
+#[doc(hidden)]
+pub mod editions;
 pub mod evidence;
 pub mod export;
 mod full;
@@ -29,10 +31,14 @@ pub mod own;
 mod problem;
 pub mod progress;
 pub mod read;
+#[doc(hidden)]
+pub mod releases;
 pub mod results;
 pub mod review;
 mod revisions;
 mod runs;
+#[doc(hidden)]
+pub mod saved;
 pub mod suspend;
 #[doc(hidden)]
 pub mod testing;

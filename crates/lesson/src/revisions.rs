@@ -4,6 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use super::runs::scenario_of;
 use super::{Lesson, Step};
+use interleave_catalog::listings;
+use interleave_catalog::revisions::changes_no_run;
 use interleave_scenario::Scenario;
 use interleave_scenario::parse::protocols_in;
 use interleave_sim::load::LOAD_REVISION;
@@ -26,6 +28,12 @@ impl Revisions {
             }
         }
         revisions
+    }
+
+    /// The revisions of every engine of this program.
+    pub fn of_all() -> Revisions {
+        let engines = listings().map(|it| (it.id.to_string(), it.revision));
+        Revisions([(LOAD.to_string(), LOAD_REVISION)].into_iter().chain(engines).collect())
     }
 
     fn get(&self, id: &str) -> Option<u32> {
@@ -52,11 +60,24 @@ impl Engine {
         Some(Engine { id: info.id, title: info.title, revision, has_load })
     }
 
+    /// Returns the revision that it has among some others.
+    pub fn revision_in(&self, theirs: &Revisions) -> Option<u32> {
+        let load = if self.has_load { theirs.get(LOAD)? } else { 0 };
+        let named = theirs.get(self.id)?;
+        let next = named.saturating_add(1);
+        let revision = if changes_no_run(self.id, next) { next } else { named };
+        Some(revision.saturating_add(load))
+    }
+
+    /// Returns true if it was corrected after some revisions.
+    pub fn is_newer_than(&self, theirs: &Revisions) -> bool {
+        self.revision_in(theirs).is_some_and(|theirs| theirs < self.revision)
+    }
+
     /// Returns a remark if a student has worked on another revision of it.
     pub fn difference(&self, theirs: &Revisions) -> Option<String> {
-        let Engine { id, title, revision, has_load } = *self;
-        let load = if has_load { theirs.get(LOAD)? } else { 0 };
-        let theirs = theirs.get(id)?.saturating_add(load);
+        let Engine { title, revision, .. } = *self;
+        let theirs = self.revision_in(theirs)?;
         let age = if theirs < revision { "an older" } else { "a newer" };
         (theirs != revision).then(|| {
             format!("the link is from {age} revision of {title}: {theirs}, graded with {revision}")

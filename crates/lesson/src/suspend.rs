@@ -60,6 +60,8 @@ pub struct LessonState {
     pub step: usize,
     /// The results, without a name.
     pub results: Results,
+    /// True if they come from another version of the lesson.
+    is_carried: bool,
 }
 
 /// How much of an attempt a text holds.
@@ -102,6 +104,7 @@ impl State {
             lesson: lesson.clone(),
             step: 0,
             results: Results::new(lesson),
+            is_carried: false,
         };
         State { name: String::new(), lessons: lessons.iter().map(begin).collect() }
     }
@@ -190,6 +193,19 @@ impl State {
 }
 
 impl LessonState {
+    /// Judges the results again, in turns, and opens the tasks whose results no longer hold. An attempt
+    /// does not name its engines, so every launch does this. Code takes seconds, and is tested only if
+    /// its lesson has changed.
+    #[doc(hidden)]
+    pub async fn replay(&mut self) {
+        for record in self.results.records.iter_mut().filter(|record| !record.lacks_moves()) {
+            let step = &self.lesson.steps[record.step];
+            if self.is_carried || !step.has_code_task() {
+                record.replay(step).await;
+            }
+        }
+    }
+
     fn is_begun(&self) -> bool {
         let is_tried = |it: &Record| it.is_answered() || it.attempts > 0 || it.hints > 0;
         self.step > 0 || self.results.finished || self.results.records.iter().any(is_tried)
@@ -217,6 +233,7 @@ impl LessonState {
         } else {
             let old = Results { records: records.collect(), ..Results::default() };
             self.results = old.carried_over(&self.lesson);
+            self.is_carried = true;
         }
         self.results.finished = saved.is_finished;
         self.step = saved.step.min(self.lesson.steps.len() - 1);

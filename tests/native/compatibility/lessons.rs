@@ -17,7 +17,7 @@ use super::{RELEASES, interleave, links, none, path, printed, read};
 pub const LABORATORY: &str = r#"<meta charset="utf-8" /><script type="importmap">"#;
 
 /// Returns the ids and the files of a release's lessons.
-fn files(release: &str) -> Vec<(String, String)> {
+pub fn files(release: &str) -> Vec<(String, String)> {
     let file = |(id, link): (String, String)| {
         let text = link::decode(&link).expect(&id).expect(&id);
         (id, text)

@@ -6,6 +6,7 @@
 mod commands;
 mod courses;
 mod digests;
+mod editions;
 mod internal;
 mod lessons;
 mod runs;

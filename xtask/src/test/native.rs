@@ -49,6 +49,7 @@ const SLOW: &[&str] = &[
     "own_code::workloads::",
     "processes_in_python",
     "reads_miss_the_latest_write_as_often",
+    "released_results_with_code",
     "the_default_seeds_",
     "the_search_finds_every_flaw",
     "traces::a_clock_that_counts_every_event",

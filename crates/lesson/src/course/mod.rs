@@ -2,6 +2,8 @@
 //!
 //! `docs/courses.md` describes the format.
 
+#[doc(hidden)]
+pub mod edition;
 pub mod link;
 pub mod outline;
 
@@ -10,6 +12,7 @@ use std::rc::Rc;
 
 use xxhash_rust::xxh64::xxh64;
 
+use self::edition::Edition;
 pub use self::outline::TITLE;
 use self::outline::{Item, Kind, Outline, value_of, without_bullet};
 use super::language::{ENGLISH, Language};
@@ -53,6 +56,9 @@ pub struct Course {
     pub sections: Vec<Section>,
     /// The problems that show without playing it, and do not keep it from opening.
     pub advice: Vec<Problem>,
+    /// Which tasks our lessons have in it.
+    #[doc(hidden)]
+    pub edition: Edition,
     /// For each lesson, how and in which lines the file gives it.
     items: Vec<(Kind, Range<usize>)>,
 }
@@ -137,6 +143,7 @@ impl Reading {
         for item in &outline.items {
             course.add(item, texts, &mut problems);
         }
+        problems.extend(course.edition.advice());
 
         let is_refused = problems.iter().any(|problem| problem.is_error);
         course.advice = course.with_advice(problems);
@@ -210,12 +217,14 @@ impl Course {
     fn read_head(&mut self, outline: &Outline, problems: &mut Vec<Problem>) {
         let first = outline.head.first().map_or(1, |(number, _)| *number);
         let head: String = outline.head.iter().flat_map(|(_, line)| [line, "\n"]).collect();
-        for entry in read::entries(&head, first, &[TITLE, AUTHOR, LANGUAGE], problems).all {
+        let keys = &[TITLE, AUTHOR, LANGUAGE, edition::KEY];
+        for entry in read::entries(&head, first, keys, problems).all {
             let value = read::scalar(&entry.value);
             match entry.key {
                 TITLE => self.title = value,
                 AUTHOR => self.author = value,
                 _ if value.is_empty() => {}
+                edition::KEY => problems.extend(self.edition.set(&value, entry.line)),
                 _ => {
                     let fault = self.language.set_tag(&value).err();
                     problems.extend(fault.map(|why| Problem::error(entry.line, why)));
@@ -243,7 +252,7 @@ impl Course {
                 problems.extend(near_misses(item, texts));
                 return self.sections.push(Section::Text(read::prose(&item.text)));
             }
-            Kind::Ours => match ours(&item.text, texts) {
+            Kind::Ours => match ours(&item.text, texts, &mut self.edition) {
                 Ok(lesson) => lesson,
                 Err(why) => return problems.push(Problem::error(item.line, why)),
             },
@@ -286,7 +295,7 @@ pub fn id_in(name: &str) -> String {
 }
 
 /// Reads a lesson of the site.
-fn ours(name: &str, texts: Texts) -> Result<FullLesson, String> {
+fn ours(name: &str, texts: Texts, edition: &mut Edition) -> Result<FullLesson, String> {
     let id = id_in(name);
     let Some((_, text)) = texts.iter().find(|(known, _)| *known == id) else {
         let advice = match nearest(&id, &words_of(texts, |(id, _)| id)) {
@@ -296,7 +305,7 @@ fn ours(name: &str, texts: Texts) -> Result<FullLesson, String> {
         };
         return Err(format!("the site has no lesson {}; {advice}", quote(name)));
     };
-    let mut lesson = read::read_full(&id, text)?;
+    let mut lesson = edition.apply(read::read_full(&id, text)?)?;
     lesson.lesson.next = None;
     lesson.language.set_tag(ENGLISH)?;
     Ok(lesson)

@@ -184,11 +184,14 @@ impl Outline {
             LESSON => Kind::Own,
             WORDS => Kind::Words,
             name => {
+                let is_part = is_lesson(&text)
+                    || fence.kind().is_some()
+                    || BlockKind::is_task_in(name, &text);
                 if let Some(meant) = nearest(name, &[LESSON, WORDS]) {
-                    report(format!("there is no block {}; did you mean `{meant}`?", quote(name)));
-                } else if is_lesson(&text)
-                    || fence.kind().or(BlockKind::meant_by(name, &text)).is_some()
-                {
+                    let message =
+                        format!("there is no block {}; did you mean `{meant}`?", quote(name));
+                    problems.push(Problem { is_error: is_part, ..Problem::error(number, message) });
+                } else if is_part {
                     let how = "put the whole lesson between the lines ````lesson and ````";
                     report(format!("this block is part of a lesson; {how}"));
                 }

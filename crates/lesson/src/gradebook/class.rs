@@ -1,6 +1,6 @@
 //! What the class has done in each task.
 
-use super::{Column, Gradebook, Mark};
+use super::{Column, Gradebook, Mark, Row};
 use crate::Task;
 
 /// The students who have given one answer to a prediction, or have fared alike in an exercise.
@@ -44,8 +44,10 @@ impl Gradebook {
             match &row.marks[column] {
                 None if row.is_outdated(column) => counts[5] += 1,
                 None => counts[4] += 1,
-                Some(Mark { is_right, record }) => {
-                    let choice = record.answer.and_then(|answer| shares.get_mut(answer));
+                Some(Mark { is_right, record, .. }) => {
+                    let choice = self
+                        .choice(row, column)
+                        .map(|(answer, text)| share_of(&mut shares, answer, text, *is_right));
                     match (choice, is_right) {
                         (Some(choice), _) => choice.count += 1,
                         (None, true) => counts[usize::from(record.shown)] += 1,
@@ -73,7 +75,32 @@ impl Gradebook {
     /// Every answer to a prediction in words, and whether it is right. Empty until one is graded.
     pub fn options(&self, column: usize) -> &[(String, bool)] {
         let Column { lesson, step } = self.columns[column];
-        let options = self.parts[lesson].replays.options(step);
-        options.and_then(|options| options.as_deref().ok()).unwrap_or_default()
+        self.parts[lesson].shown().options(step)
     }
+
+    /// A student's answer to a prediction: its index among the [`Gradebook::options`], unless only
+    /// another version has it, and its words.
+    #[doc(hidden)]
+    pub fn choice(&self, row: &Row, column: usize) -> Option<(Option<usize>, &str)> {
+        let record = &row.marks[column].as_ref()?.record;
+        let chosen = self.version(row, column).options(record.step).get(record.answer?)?;
+        let options = self.options(column);
+        let same = record.answer.filter(|answer| options.get(*answer) == Some(chosen));
+        Some((same.or_else(|| options.iter().position(|option| option == chosen)), &chosen.0))
+    }
+}
+
+/// Returns the share of an answer, and adds it if the choices lack it.
+fn share_of<'a>(
+    shares: &'a mut Vec<Share>,
+    answer: Option<usize>,
+    text: &str,
+    is_right: bool,
+) -> &'a mut Share {
+    let is_it = |it: &Share| (it.answer, &*it.text, it.is_right) == (answer, text, is_right);
+    let place = shares.iter().position(is_it).unwrap_or(shares.len());
+    if place == shares.len() {
+        shares.push(Share { text: text.to_string(), answer, is_right, count: 0 });
+    }
+    &mut shares[place]
 }

@@ -3,20 +3,27 @@
 //! The work is done in short steps, so that the page can react between them.
 
 mod class;
+mod part;
 mod replay;
+mod row;
 mod table;
+mod version;
 
 use std::collections::{BTreeMap, VecDeque};
-use std::ops::Range;
 use std::rc::Rc;
 
 pub use self::class::Share;
+use self::part::Part;
 pub use self::replay::Replay;
-use super::grade::{OTHER_VERSION, Replays};
-use super::hand_in::{self, Found, HandIn, Repeats};
+use self::row::{Coverage, Sheet};
+pub use self::row::{Mark, Row};
+pub use self::table::Columns;
+use self::version::{Graded, Version};
+use super::editions::Kept;
+use super::hand_in::{self, Found, HandIn};
 use super::inbox::Delivery;
-use super::results::{Record, Results};
-use super::revisions::Engine;
+use super::releases::Release;
+use super::results::Results;
 use super::{FullLesson, Step};
 use interleave_scenario::link::is_link;
 
@@ -27,23 +34,15 @@ pub struct Gradebook {
     rows: Vec<Row>,
     /// The rows whose links are not read yet.
     waiting: VecDeque<(Row, Result<Found, String>)>,
-    /// The row that is being graded, with its link and the next part.
-    current: Option<(Row, HandIn, usize)>,
+    /// The row that is being graded, with its link.
+    current: Option<(Row, HandIn)>,
     /// For the text of each link, its place in `equals`.
     links: BTreeMap<String, usize>,
     /// The rows that have each link.
     equals: Vec<Vec<usize>>,
-}
-
-/// A lesson that has tasks.
-struct Part {
-    lesson: Rc<FullLesson>,
-    fingerprint: String,
-    /// The column of its first task.
-    first: usize,
-    /// The engine of each task, once the lesson is graded.
-    engines: Option<Vec<Option<Engine>>>,
-    replays: Replays,
+    /// The number of rows that have each id of a platform.
+    rows_by_id: BTreeMap<String, usize>,
+    releases: Vec<Release>,
 }
 
 /// A task.
@@ -54,66 +53,6 @@ pub struct Column {
     pub lesson: usize,
     /// Its step, from 0.
     pub step: usize,
-}
-
-/// A hand-in.
-#[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
-pub struct Row {
-    /// Where it was found.
-    pub file: String,
-    /// Who has sent it according to the export; empty if that does not say.
-    pub identity: String,
-    /// The name that the student has entered.
-    pub name: String,
-    /// The result in each column; `None` without an answer.
-    pub marks: Vec<Option<Mark>>,
-    /// False if a remark says why there is no score.
-    pub is_graded: bool,
-    remarks: Vec<String>,
-    /// The columns of the lessons that its link has in another version.
-    outdated: Vec<Range<usize>>,
-    /// The place of its link in `equals`.
-    link: Option<usize>,
-}
-
-/// A student's result in a task.
-#[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
-pub struct Mark {
-    /// The verdict of the replay.
-    pub is_right: bool,
-    /// What the link says.
-    pub record: Record,
-}
-
-impl Row {
-    /// The number of tasks that are right, if the hand-in is graded.
-    pub fn score(&self) -> Option<usize> {
-        self.is_graded.then(|| self.marks.iter().flatten().filter(|mark| mark.is_right).count())
-    }
-
-    /// Returns true if a task is not graded, because the link has its lesson in another version.
-    pub fn is_outdated(&self, column: usize) -> bool {
-        self.outdated.iter().any(|columns| columns.contains(&column))
-    }
-
-    /// Returns true if its score leaves out such a lesson.
-    pub fn is_graded_in_part(&self) -> bool {
-        self.is_graded && !self.outdated.is_empty()
-    }
-
-    /// The best name for its student that there is; empty if there is none.
-    pub fn student(&self) -> &str {
-        let names = [&self.identity, &self.name, &self.file];
-        names.into_iter().map(|name| name.trim()).find(|name| !name.is_empty()).unwrap_or("")
-    }
-
-    fn remark(&mut self, text: String) {
-        if !self.remarks.contains(&text) {
-            self.remarks.push(text);
-        }
-    }
 }
 
 impl Gradebook {
@@ -127,35 +66,33 @@ impl Gradebook {
         lessons: &[Rc<FullLesson>],
         first_seed: Option<u64>,
     ) -> Result<Gradebook, String> {
-        let (mut parts, mut columns) = (Vec::new(), Vec::new());
+        let mut parts = Vec::new();
         for lesson in lessons.iter().filter(|lesson| lesson.tasks().next().is_some()) {
-            lesson.check_interpreter()?;
-            let (fingerprint, first) = (lesson.fingerprint(), columns.len());
-            columns.extend(lesson.tasks().map(|step| Column { lesson: parts.len(), step }));
-            let (lesson, replays) = (lesson.clone(), Replays::new(lesson, first_seed));
-            parts.push(Part { lesson, fingerprint, first, engines: None, replays });
+            parts.push(Part::new(lesson, first_seed)?);
         }
         if parts.is_empty() {
             let what = if lessons.len() == 1 { "lesson" } else { "course" };
             return Err(format!("the {what} has no prediction and no exercise to grade"));
         }
         Ok(Gradebook {
+            columns: columns_of(&parts),
             parts,
-            columns,
             rows: Vec::new(),
             waiting: VecDeque::new(),
             current: None,
             links: BTreeMap::new(),
             equals: Vec::new(),
+            rows_by_id: BTreeMap::new(),
+            releases: Release::all(),
         })
     }
 
     /// The lessons that have tasks.
     pub fn lessons(&self) -> impl ExactSizeIterator<Item = &FullLesson> {
-        self.parts.iter().map(|part| &*part.lesson)
+        self.parts.iter().map(|part| &*part.shown().lesson)
     }
 
-    /// The tasks.
+    /// The tasks. If all rows have one of our lessons in other editions, they are those of the newest.
     pub fn columns(&self) -> &[Column] {
         &self.columns
     }
@@ -163,7 +100,14 @@ impl Gradebook {
     /// The step of a task.
     pub fn task(&self, column: usize) -> &Step {
         let Column { lesson, step } = self.columns[column];
-        &self.parts[lesson].lesson.steps[step]
+        &self.parts[lesson].shown().lesson.steps[step]
+    }
+
+    /// The version that the student of a row saw in a column.
+    fn version(&self, row: &Row, column: usize) -> &Version {
+        let lesson = self.columns[column].lesson;
+        let part = &self.parts[lesson];
+        row.sheet(lesson).map_or(part.shown(), |sheet| &part.versions[sheet.version])
     }
 
     /// The finished rows, in the order of their arrival.
@@ -178,16 +122,19 @@ impl Gradebook {
 
     /// Takes what a student has sent. Each link in it will get a row, and so will the lack of one.
     pub fn receive(&mut self, delivery: Delivery) {
-        let Delivery { file, identity, texts, problems } = delivery;
-        // One sender repeats a link by quoting it. A list without senders may be that of a class.
-        let repeats = if identity.is_empty() { Repeats::Keep } else { Repeats::Join };
-        let found = hand_in::find(&texts, repeats);
-        let mut row = Row { file, identity, remarks: problems, ..Row::default() };
+        let Delivery { file, identity, platform_id, texts, problems, is_list } = delivery;
+        let found = hand_in::find(&texts);
+        let mut row = Row { file, identity, platform_id, remarks: problems, ..Row::default() };
         if found.is_empty() {
             let why = row.remarks.pop().unwrap_or_else(|| lack_of_link(&texts, &row).to_string());
             return self.waiting.push_back((row, Err(why)));
         }
         for link in found {
+            if is_list && row.identity.is_empty() {
+                self.waiting
+                    .extend(std::iter::repeat_n((row.clone(), Ok(link.single())), link.times));
+                continue;
+            }
             self.waiting.push_back((row.clone(), Ok(link)));
             // Problems are about the whole delivery, and one row is enough for them.
             row.remarks.clear();
@@ -198,14 +145,13 @@ impl Gradebook {
     /// was left to do.
     pub fn step(&mut self) -> bool {
         match self.current.take() {
-            Some((row, hand_in, next)) if next == self.parts.len() => self.finish(row, &hand_in),
-            Some((mut row, hand_in, next)) => {
-                let is_course = self.parts.len() > 1;
-                let is_tested = !self.parts[next].test_code(&hand_in);
-                if is_tested {
-                    self.parts[next].grade(&mut row, &hand_in, is_course);
-                }
-                self.current = Some((row, hand_in, next + usize::from(is_tested)));
+            Some((row, hand_in)) if row.coverage.len() == self.parts.len() => {
+                self.finish(row, &hand_in)
+            }
+            Some((mut row, hand_in)) => {
+                let coverage = self.grade_next_lesson(&mut row, &hand_in);
+                row.coverage.extend(coverage);
+                self.current = Some((row, hand_in));
             }
             None => match self.waiting.pop_front() {
                 Some((row, link)) => self.begin(row, link),
@@ -213,6 +159,13 @@ impl Gradebook {
             },
         }
         true
+    }
+
+    /// The lesson that the next step will read. The page loads it and its engines before that.
+    #[doc(hidden)]
+    pub fn next_needs(&self) -> Option<&'static Kept> {
+        let (row, hand_in) = self.current.as_ref()?;
+        self.parts.get(row.coverage.len())?.lacks(hand_in)
     }
 
     /// What the lecturer should know about a row, in clauses with semicolons between them.
@@ -232,16 +185,26 @@ impl Gradebook {
                 _ => count,
             }
         });
-        Vec::from_iter(row.remarks.iter().cloned().chain(equality)).join("; ")
+        let mut remarks = row.remarks.clone();
+        for (lesson, part) in self.parts.iter().enumerate() {
+            for (title, is_right) in row.sheet(lesson).into_iter().flat_map(|it| part.arrange(it).1)
+            {
+                let verdict = if is_right { "right" } else { "wrong" };
+                remarks.push(format!("“{title}” has no column, and counts as {verdict}"));
+            }
+        }
+        remarks.extend(equality);
+        let namesakes = self.rows_by_id.get(&row.platform_id).filter(|count| **count > 1);
+        remarks.extend(namesakes.map(|count| format!("the same id is in {count} rows")));
+        remarks.join("; ")
     }
 
     fn begin(&mut self, mut row: Row, link: Result<Found, String>) {
-        row.marks = vec![None; self.columns.len()];
         match link.and_then(|link| self.read(&mut row, &link)) {
-            Ok(hand_in) => self.current = Some((row, hand_in, 0)),
+            Ok(hand_in) => self.current = Some((row, hand_in)),
             Err(why) => {
                 row.remarks.push(why);
-                self.rows.push(row);
+                self.add(row);
             }
         }
     }
@@ -253,6 +216,10 @@ impl Gradebook {
         if link.times > 1 {
             row.remarks.push(format!("the hand-in has this link {} times", link.times));
         }
+        // In a list of a class, these are the students who share the row.
+        if row.identity.is_empty() && link.times > 1 && link.introductions.len() > 1 {
+            row.remarks.push(format!("it stands after “{}”", link.introductions.join("”, “")));
+        }
 
         let place = *self.links.entry(json).or_insert(self.equals.len());
         if place == self.equals.len() {
@@ -261,6 +228,37 @@ impl Gradebook {
         self.equals[place].push(self.rows.len());
         row.link = Some(place);
         Ok(hand_in)
+    }
+
+    /// Returns `None` while the code in that lesson is being tested.
+    fn grade_next_lesson(&mut self, row: &mut Row, hand_in: &HandIn) -> Option<Coverage> {
+        let is_course = self.parts.len() > 1;
+        let part = &mut self.parts[row.coverage.len()];
+        let within = if is_course { format!("in “{}”, ", part.title()) } else { String::new() };
+        let Some(results) = part.results_in(hand_in) else { return Some(Coverage::Missing) };
+        let version = match part.version_of(results) {
+            Ok(version) => version,
+            Err(why) => {
+                row.remark(within + &why);
+                return Some(Coverage::UnknownVersion);
+            }
+        };
+        if part.versions[version].replays.test_code(results) {
+            return None;
+        }
+
+        let Graded { marks, mut remarks, engine_remarks } =
+            part.versions[version].grade(results, hand_in.revisions.as_ref(), &self.releases);
+        row.is_graded = true;
+        if let Some(edition) = part.edition(version).filter(|_| version > 0) {
+            remarks.insert(0, format!("the student had the tasks of edition {edition}"));
+        }
+        // The empty cells of a course say enough about a lesson that was not begun.
+        if !is_course || results.answered() > 0 {
+            row.remarks.extend(remarks.iter().map(|remark| format!("{within}{remark}")));
+        }
+        engine_remarks.into_iter().for_each(|remark| row.remark(remark));
+        Some(Coverage::Graded(Sheet { version, marks }))
     }
 
     /// Adds a row whose lessons are graded, and says what its link and the table do not share.
@@ -279,73 +277,53 @@ impl Gradebook {
             _ => {
                 let lacks = |part: &&Part| !known.iter().any(|results| part.knows(results));
                 for part in self.parts.iter().filter(lacks) {
-                    row.remark(format!("the link’s course lacks “{}”", part.lesson.title));
+                    row.remark(format!("the link’s course lacks “{}”", part.title()));
                 }
                 for other in others.iter().filter(|other| other.answered() > 0) {
                     row.remark(format!("“{}” is not in this course", other.title));
                 }
             }
         }
+        self.add(row);
+    }
+
+    fn add(&mut self, mut row: Row) {
+        let mut has_new_columns = false;
+        for (lesson, part) in self.parts.iter_mut().enumerate() {
+            has_new_columns |= row.sheet(lesson).is_some_and(|sheet| part.note_seen(sheet.version));
+        }
+        if has_new_columns {
+            self.columns = columns_of(&self.parts);
+            self.rows.iter_mut().for_each(|row| arrange(&self.parts, row));
+        }
+        arrange(&self.parts, &mut row);
+        if !row.platform_id.is_empty() {
+            *self.rows_by_id.entry(row.platform_id.clone()).or_default() += 1;
+        }
         self.rows.push(row);
     }
 }
 
-impl Part {
-    /// Returns true for results in any version of this lesson.
-    fn knows(&self, results: &Results) -> bool {
-        results.fingerprint == self.fingerprint || results.title == self.lesson.title
-    }
+/// The tasks of the versions that are shown.
+fn columns_of(parts: &[Part]) -> Vec<Column> {
+    let parts = parts.iter().enumerate();
+    let of_part = parts.map(|(lesson, part)| (lesson, part.shown().lesson.tasks()));
+    of_part.flat_map(|(lesson, steps)| steps.map(move |step| Column { lesson, step })).collect()
+}
 
-    /// Returns the results of a link that fit this lesson best.
-    fn results_in<'a>(&self, hand_in: &'a HandIn) -> Option<&'a Results> {
-        let known = hand_in.lessons.iter().filter(|results| self.knows(results));
-        known.min_by_key(|it| (it.fingerprint != self.fingerprint, it.title != self.lesson.title))
-    }
-
-    /// See [`Replays::test_code`].
-    fn test_code(&mut self, hand_in: &HandIn) -> bool {
-        let results = self.results_in(hand_in).filter(|it| it.fingerprint == self.fingerprint);
-        results.is_some_and(|results| self.replays.test_code(results))
-    }
-
-    /// Enters the marks and remarks of this lesson into a row.
-    fn grade(&mut self, row: &mut Row, hand_in: &HandIn, is_course: bool) {
-        let lesson = self.lesson.clone();
-        let about = |text: &str| match is_course {
-            true => format!("in “{}”, {text}", lesson.title),
-            false => text.to_string(),
+/// Puts the marks of a row into those columns.
+fn arrange(parts: &[Part], row: &mut Row) {
+    (row.marks, row.outdated, row.tasks) = (Vec::new(), Vec::new(), 0);
+    for (lesson, part) in parts.iter().enumerate() {
+        let (first, count) = (row.marks.len(), part.shown().tasks().count());
+        let (marks, tasks) = match row.sheet(lesson) {
+            Some(sheet) => (part.arrange(sheet).0, sheet.marks.len()),
+            None => (vec![None; count], count),
         };
-        let Some(results) = self.results_in(hand_in) else { return };
-        if results.fingerprint != self.fingerprint {
-            row.outdated.push(self.first..self.first + lesson.tasks().count());
-            return row.remark(about(OTHER_VERSION));
-        }
-
-        row.is_graded = true;
-        // The empty cells of a course say enough about a lesson that was not begun.
-        if is_course && results.answered() == 0 {
-            return;
-        }
-        let grade = self.replays.grade(&lesson, results);
-        row.remarks.extend(grade.remarks.iter().map(|remark| about(remark)));
-
-        let engines = || lesson.tasks().map(|step| Engine::of(&lesson.steps[step])).collect();
-        let engines = self.engines.get_or_insert_with(engines);
-        for (task, (step, is_right)) in lesson.tasks().zip(grade.marks).enumerate() {
-            let Some((record, is_right)) = results.answer_in(step).zip(is_right) else { continue };
-            let doubt = match &hand_in.revisions {
-                Some(theirs) => engines[task].and_then(|engine| engine.difference(theirs)),
-                // Only a changed verdict betrays the engine of a link that does not name it.
-                None => (record.right != is_right).then(|| {
-                    about(&format!(
-                        "in step {}, the student’s page has judged otherwise, perhaps with an \
-                         older revision of the engine",
-                        step + 1
-                    ))
-                }),
-            };
-            doubt.into_iter().for_each(|doubt| row.remark(doubt));
-            row.marks[self.first + task] = Some(Mark { is_right, record: record.clone() });
+        row.marks.extend(marks);
+        row.tasks += tasks;
+        if row.coverage.get(lesson) == Some(&Coverage::UnknownVersion) {
+            row.outdated.push(first..first + count);
         }
     }
 }

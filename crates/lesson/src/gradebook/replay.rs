@@ -33,11 +33,11 @@ impl Gradebook {
         let record = self.rows[row].marks[column].as_ref().map(|mark| &mark.record);
         let found = record.and_then(|record| Some((record, record.solution.as_ref()?)));
         let (record, attempt) = found.ok_or("the link has no solution")?;
-        let Some(task) = CodeTask::of(self.task(column)) else {
-            return Replay::of(self.task(column), attempt);
-        };
+        let version = self.version(&self.rows[row], column);
+        let step = &version.lesson.steps[record.step];
+        let Some(task) = CodeTask::of(step) else { return Replay::of(step, attempt) };
 
-        let trial = self.parts[self.columns[column].lesson].replays.trial(record);
+        let trial = version.replays.trial(record);
         let (trial, code) = trial.zip(attempt.code()).ok_or("the link has no code")?;
         let (failure, text) = trial.clone()?.map(|it| (it.why, it.counterexample)).unzip();
         let scenario = read_scenario(&text.flatten().unwrap_or_else(|| task.scenario(code)))?;

@@ -1,11 +1,15 @@
 //! A course on paper: one HTML document with every step's text, picture and task.
 
+mod paper;
+
 use std::collections::BTreeSet;
 
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
+use self::paper::for_paper;
 use super::challenge::Challenge;
 use super::code::CodeTask;
+use super::course::link::PREFIX;
 use super::course::{Course, Section};
 use super::language::words::{self, Word};
 use super::language::{Language, direction};
@@ -53,7 +57,7 @@ pub fn document(course: &Course, edition: Edition, lessons: &[String]) -> String
                 @for section in sections {
                     @match section {
                         Section::Chapter(title) => h2 { (language.with_ids_isolated(title)) },
-                        Section::Text(text) => (PreEscaped(text)),
+                        Section::Text(text) => (prose(text)),
                         Section::Lesson(index) => {
                             (PreEscaped(lessons.get(*index).map_or("", String::as_str)))
                         }
@@ -68,6 +72,19 @@ pub fn document(course: &Course, edition: Edition, lessons: &[String]) -> String
 /// Plays a lesson, and returns its part of a handout. `index` is its place in the course. In the page,
 /// its engines must be loaded.
 pub fn lesson(lesson: &FullLesson, index: usize, edition: Edition) -> Result<String, String> {
+    lesson_at(lesson, index, edition, "")
+}
+
+/// Like [`lesson`], with the address at which readers can play it. One that holds a whole course is
+/// printed shortened, and stays a link in a PDF.
+#[doc(hidden)]
+pub fn lesson_at(
+    lesson: &FullLesson,
+    index: usize,
+    edition: Edition,
+    address: &str,
+) -> Result<String, String> {
+    let shortened = address.split_once(PREFIX).map(|(start, _)| format!("{start}{PREFIX}…"));
     let mut sheet = Sheet { lesson, index, edition, pictures: BTreeSet::new() };
     let language = &lesson.language;
     let part = html! {
@@ -76,6 +93,12 @@ pub fn lesson(lesson: &FullLesson, index: usize, edition: Edition) -> Result<Str
             p.lead { (language.with_ids_isolated(&lesson.question)) }
             @if !lesson.author.is_empty() {
                 p { (fill(language, words::BY, &[&lesson.author])) }
+            }
+            @if !address.is_empty() {
+                p.address {
+                    (say(language, words::ONLINE)) " "
+                    a href=(address) dir="ltr" { (shortened.as_deref().unwrap_or(address)) }
+                }
             }
             @for place in 0..lesson.steps.len() {
                 (sheet.step(place).map_err(|why| format!("step {}: {why}", place + 1))?)
@@ -90,7 +113,7 @@ struct Sheet<'a> {
     lesson: &'a FullLesson,
     index: usize,
     edition: Edition,
-    /// The pictures so far. None is printed twice.
+    /// The pictures so far. Only a question gets one of them again.
     pictures: BTreeSet<String>,
 }
 
@@ -103,7 +126,7 @@ impl Sheet<'_> {
                 div.scene {
                     div {
                         h4 { (number) " " (language.with_ids_isolated(&step.title)) }
-                        (PreEscaped(&step.html))
+                        (prose(&step.html))
                     }
                     @if self.lesson.has_picture(place) {
                         (self.picture(place, false)?)
@@ -119,20 +142,25 @@ impl Sheet<'_> {
                     },
                 }
             }
+            @if self.edition == Edition::Solutions {
+                (self.solution(place)?)
+            }
         })
     }
 
     fn picture(&mut self, place: usize, is_answered: bool) -> Result<Markup, String> {
         let drawing = Moment::of(self.lesson, place, is_answered)?.stage(PICTURE, false);
-        let picture = svg::write(&drawing, Theme::Print);
+        // A card may invite a tap.
+        let picture = svg::write(&drawing, Theme::Print).replace(">tap to ", ">to ");
+        let is_asked_about = !is_answered && self.lesson.tasks().any(|task| task == place);
         Ok(html! {
-            @if self.pictures.insert(picture.clone()) {
+            @if self.pictures.insert(picture.clone()) || is_asked_about {
                 figure lang="en" dir="ltr" { (PreEscaped(picture)) }
             }
         })
     }
 
-    fn prediction(&mut self, place: usize, prediction: &Prediction) -> Result<Markup, String> {
+    fn prediction(&self, place: usize, prediction: &Prediction) -> Result<Markup, String> {
         let language = &self.lesson.language;
         let options = prediction.options(&self.lesson.steps[place])?;
         // The order of the file may tell the answer. Both editions have the same one.
@@ -144,34 +172,23 @@ impl Sheet<'_> {
         Ok(html! {
             div.task {
                 p.kind { (say(language, words::PREDICT)) }
-                p.question { (PreEscaped(&prediction.question)) }
+                p.question { (prose(&prediction.question)) }
                 ul.choices {
                     @for (text, is_right) in order.into_iter().map(|option| &options[option]) {
                         li.right[tells && *is_right] { (language.with_ids_isolated(text)) }
                     }
                 }
             }
-            @if tells {
-                (self.solution(place, html! { p { (PreEscaped(&prediction.why)) } })?)
-            }
         })
     }
 
-    fn exercise(&mut self, place: usize, exercise: &Exercise) -> Result<Markup, String> {
+    fn exercise(&self, place: usize, exercise: &Exercise) -> Result<Markup, String> {
         let language = &self.lesson.language;
         let challenge = Challenge::of(&self.lesson.steps[place], language).transpose()?;
-        let explanation = html! {
-            @if !exercise.moves.is_empty() {
-                p { (fill(language, words::PRESS, &[&language.sequence(&exercise.moves)])) }
-            } @else if !exercise.solution.is_empty() {
-                pre { (exercise.solution.join("\n")) }
-            }
-            p { (PreEscaped(&exercise.why)) }
-        };
         Ok(html! {
             div.task {
                 p.kind { (say(language, words::EXERCISE)) }
-                p.question { (PreEscaped(&exercise.goal)) }
+                p.question { (prose(&exercise.goal)) }
                 @if let Some(challenge) = &challenge {
                     @if let Some(most) = challenge.machines_max() {
                         p { (fill(language, words::MACHINES_MAX, &[&most.to_string()])) }
@@ -189,23 +206,37 @@ impl Sheet<'_> {
                     p.blank { (say(language, words::YOUR_MOVES)) }
                 }
             }
-            @if self.edition == Edition::Solutions {
-                (self.solution(place, explanation)?)
-            }
         })
     }
 
-    fn solution(&mut self, place: usize, explanation: Markup) -> Result<Markup, String> {
+    fn solution(&mut self, place: usize) -> Result<Markup, String> {
+        let language = &self.lesson.language;
+        let explanation = match &self.lesson.steps[place].task {
+            Task::Read | Task::Explore(_) => return Ok(Markup::default()),
+            Task::Predict(prediction) => html! { p { (prose(&prediction.why)) } },
+            Task::Exercise(exercise) => html! {
+                @if !exercise.moves.is_empty() {
+                    p { (fill(language, words::PRESS, &[&language.sequence(&exercise.moves)])) }
+                } @else if !exercise.solution.is_empty() {
+                    pre { (exercise.solution.join("\n")) }
+                }
+                p { (prose(&exercise.why)) }
+            },
+        };
         Ok(html! {
             div.scene.solution {
                 div {
-                    p.kind { (say(&self.lesson.language, words::SOLUTION)) }
+                    p.kind { (say(language, words::SOLUTION)) }
                     (explanation)
                 }
                 (self.picture(place, true)?)
             }
         })
     }
+}
+
+fn prose(html: &str) -> Markup {
+    PreEscaped(for_paper(html))
 }
 
 fn buttons(language: &Language, suggestions: &[Suggestion]) -> Markup {

@@ -24,6 +24,7 @@ pub fn is_zip(bytes: &[u8]) -> bool {
 pub struct Archive<'a> {
     zip: ZipSliceArchive<Cow<'a, [u8]>>,
     entries: Vec<Entry>,
+    has_guessed_paths: bool,
 }
 
 struct Entry {
@@ -39,13 +40,16 @@ impl<'a> Archive<'a> {
         let damaged = |_| "the archive is damaged or cut off; download it again".to_string();
         let zip = ZipArchive::from_slice(bytes).map_err(damaged)?;
         let (mut entries, mut size) = (Vec::new(), 0_u64);
+        let mut has_guessed_paths = false;
         for record in zip.entries().take(ENTRIES_MAX + 1) {
             let record = record.map_err(damaged)?;
             // Entries may share their packed bytes, so those count too.
             let cost = record.uncompressed_size_hint().max(record.compressed_size_hint());
             size = size.saturating_add(cost);
+            let (path, is_guessed) = path_of(&record);
+            has_guessed_paths |= is_guessed;
             entries.push(Entry {
-                path: path_of(&record),
+                path,
                 place: record.wayfinder(),
                 method: record.compression_method(),
                 checksum: record.crc32(),
@@ -55,7 +59,12 @@ impl<'a> Archive<'a> {
         budget
             .spend(size, entries.len())
             .map_err(|why| format!("the archive is refused: {why}"))?;
-        Ok(Archive { zip, entries })
+        Ok(Archive { zip, entries, has_guessed_paths })
+    }
+
+    /// Returns true if some path is not in UTF-8.
+    pub fn has_guessed_paths(&self) -> bool {
+        self.has_guessed_paths
     }
 
     /// Returns the path of each entry. That of a folder ends with `/`.
@@ -92,14 +101,18 @@ impl<'a> Archive<'a> {
     }
 }
 
-/// Windows writes names in the code page of DOS, and some of its programs add them in UTF-8.
-fn path_of(record: &ZipFileHeaderRecord<'_>) -> String {
+/// Windows writes names in the code page of DOS, and some of its programs add them in UTF-8. The second
+/// value is true if the code page is a guess.
+fn path_of(record: &ZipFileHeaderRecord<'_>) -> (String, bool) {
     /// A version and a checksum come before the name.
     const NAME_AT: usize = 5;
 
     let unicode = record.extra_fields().find(|(id, _)| *id == ExtraFieldId::INFO_ZIP_UNICODE_PATH);
     let name = unicode.and_then(|(_, field)| field.get(NAME_AT..));
-    let name = utf8_or("cp850", name.unwrap_or(record.file_path().as_bytes()));
-    let path = short(&name).replace('\\', "/");
-    path.trim_start_matches("./").trim_start_matches('/').to_string()
+    let name = name.unwrap_or(record.file_path().as_bytes());
+    let path = short(&utf8_or("cp850", name)).replace('\\', "/");
+    (
+        path.trim_start_matches("./").trim_start_matches('/').to_string(),
+        str::from_utf8(name).is_err(),
+    )
 }

@@ -11,11 +11,15 @@ pub struct Delivery {
     pub file: String,
     /// Who has sent it according to the export; empty if the export does not say.
     pub identity: String,
+    /// The sender's id on the platform; empty if the export has none.
+    pub(crate) platform_id: String,
     /// Its texts, with all encodings undone. A link may be in several, as in the two forms of a
     /// mail, and it may be shortened in one of them.
     pub texts: Vec<String>,
     /// Why parts of it cannot be read, one clause each.
     pub problems: Vec<String>,
+    /// True for a list of students that could not be taken apart. Its equal links are no repeats.
+    pub(crate) is_list: bool,
 }
 
 impl Delivery {
@@ -51,16 +55,35 @@ impl Delivery {
             if has_link && !part.has_link() && part.problems.is_empty() {
                 part.problems.push("there is no result link in it".to_string());
             }
-            whole = whole.or_from(&part.identity);
+            whole = whole.or_from_student(&part.identity, &part.platform_id);
         }
         whole.extend(parts);
         whole
     }
 
     /// Sets the identity, unless there is one.
-    pub(super) fn or_from(mut self, identity: &str) -> Self {
+    pub(super) fn or_from(self, identity: &str) -> Self {
+        self.or_from_student(identity, "")
+    }
+
+    /// The same with an id on a platform.
+    pub(super) fn or_from_student(mut self, identity: &str, platform_id: &str) -> Self {
         if self.identity.is_empty() {
             self.identity = identity.to_string();
+            self.platform_id = platform_id.to_string();
+        }
+        self
+    }
+
+    /// Says that the letters of its identity outside ASCII are a guess.
+    pub(super) fn guessed_from(mut self, encoding: &str) -> Self {
+        if !self.identity.is_ascii() {
+            let doubt = format!("the identity is not in UTF-8, and is read as {encoding}");
+            // The last problem stands for the lack of a link.
+            if self.problems.is_empty() && !self.has_link() {
+                self.problems.push("there is no result link in this hand-in".to_string());
+            }
+            self.problems.insert(0, doubt);
         }
         self
     }
@@ -73,6 +96,7 @@ impl Delivery {
             let named = |why: String| if name.is_empty() { why } else { format!("{name}: {why}") };
             self.problems.extend(part.problems.into_iter().map(named));
             self.texts.extend(part.texts);
+            self.is_list |= part.is_list;
         }
     }
 

@@ -2,9 +2,11 @@
 //! a table of students.
 
 use super::delivery::{Deliveries, Delivery, one};
+use super::identity;
 use super::limits::{Budget, check_values};
 use super::markup::{Content, Tag, Token, tokens};
 use super::table::{self, Row, SAMPLE};
+use crate::hand_in;
 
 /// Returns the document, or the rows of its tables of students and any links outside of them.
 pub fn read<'a>(file: &str, text: &str, budget: &Budget) -> Deliveries<'a> {
@@ -13,7 +15,7 @@ pub fn read<'a>(file: &str, text: &str, budget: &Budget) -> Deliveries<'a> {
         is_wanted && table::likeness(&rows[..rows.len().min(SAMPLE)]) > 0
     };
     let Some(page) = Page::read(text).ok().filter(|page| page.tables.iter().any(is_class)) else {
-        return one(Delivery::of_text(file, text));
+        return one(whole(file, text));
     };
 
     let (classes, others): (Vec<_>, Vec<_>) = page.tables.into_iter().partition(is_class);
@@ -26,6 +28,20 @@ pub fn read<'a>(file: &str, text: &str, budget: &Budget) -> Deliveries<'a> {
     let file = file.to_string();
     let rows = classes.into_iter().flat_map(move |rows| table::deliveries(&file, rows.into_iter()));
     Box::new(rows.chain(Some(rest).filter(Delivery::has_link)))
+}
+
+/// Returns a document as one hand-in, and says so if it looks like an export of another kind.
+fn whole(file: &str, text: &str) -> Delivery {
+    const UNREAD: &str = "the file seems to name several students in a layout that is not read, so \
+                          its rows lack their identities (CSV and JSON are read)";
+
+    let mut delivery = Delivery::of_text(file, text);
+    let links = || hand_in::find(&delivery.texts).iter().map(|link| link.times).sum::<usize>();
+    if identity::names_several(text) && links() > 1 {
+        delivery.problems.push(UNREAD.to_string());
+        delivery.is_list = true;
+    }
+    delivery
 }
 
 /// A document, taken apart into its tables and the rest. A table inside another ends that one.

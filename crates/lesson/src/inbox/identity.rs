@@ -1,5 +1,7 @@
 //! Recognizes the columns and fields that say who a student is.
 
+use std::collections::BTreeMap;
+
 use super::limits::short;
 use super::text::has_link;
 
@@ -57,7 +59,7 @@ impl Label {
         if label.len() > LABEL_MAX || label.contains('@') {
             return None;
         }
-        let word = label.to_lowercase().replace(|letter: char| !letter.is_alphanumeric(), "");
+        let word = bare(label);
         let is = |words: &str| words.split(' ').any(|known| known == word);
         let has = |parts: &[&str]| parts.iter().any(|part| word.contains(part));
         if let Some((label, _)) = LABELS.iter().find(|(_, words)| is(words)) {
@@ -72,6 +74,47 @@ impl Label {
             has(&asks).then_some(Label::Person)
         }
     }
+}
+
+fn bare(label: &str) -> String {
+    label.to_lowercase().replace(|letter: char| !letter.is_alphanumeric(), "")
+}
+
+/// Returns the thing whose label most likely stands for a student's id on the platform.
+pub fn id_among<'a, T>(labelled: impl IntoIterator<Item = (&'a str, T)>) -> Option<T> {
+    /// The platform's own ids come first, and accounts last. A bare `ID` is the platform's beside the
+    /// `SIS User ID` of Canvas, but counts the responses of a form that asks for a student number.
+    const IDS: &str = "userid identifier kennung identifiant studentid studentnumber studentno sid \
+        matrikelnummer matrnr mtknr matricola matricule matrícula id uid sisuserid idnumber idnummer \
+        orgdefinedid netid sisloginid loginid login loginname username benutzername anmeldename usuario";
+
+    let ranked = labelled.into_iter().filter_map(|(label, thing)| {
+        let word = bare(label);
+        Some((IDS.split(' ').position(|id| id == word)?, thing))
+    });
+    ranked.min_by_key(|(rank, _)| *rank).map(|(_, thing)| thing)
+}
+
+/// Returns true if a key or a tag for who someone is has different values, as in a list of students.
+pub fn names_several(text: &str) -> bool {
+    const QUOTES: [char; 6] = [' ', '"', '\'', '“', '”', '\\'];
+
+    let (pieces, mut first_values) = (text.split([':', '=', '>']), BTreeMap::new());
+    for (before, after) in pieces.clone().zip(pieces.skip(1)) {
+        let before = before.trim_end_matches(QUOTES);
+        let start = before.trim_end_matches(|it: char| it.is_alphanumeric() || it == '_');
+        let key = &before[start.len()..];
+        // A closing tag repeats its key, any page has names in its head, and a reply quotes its senders.
+        let is_other = start.ends_with('/') || start.ends_with("<meta ") || key == "From";
+        if is_other || matches!(Label::of(key), None | Some(Label::Other | Label::Id)) {
+            continue;
+        }
+        let value = after.trim_start_matches(QUOTES).split(['"', '<', '\n']).next().map(str::trim);
+        if *first_values.entry(key).or_insert(value) != value {
+            return true;
+        }
+    }
+    false
 }
 
 /// Returns the identity in some values, such as `Ada Lovelace, s1234567, ada@example.org`.

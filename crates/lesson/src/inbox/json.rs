@@ -125,6 +125,28 @@ impl Node {
         identity::join(self.labelled().into_iter().filter(|it| !names_person || it.0 != Label::Id))
     }
 
+    /// The id of the person, also that in `"user": { … }`.
+    fn platform_id(&self) -> String {
+        let (names_person, mut values) = (self.names_person(), Vec::new());
+        for (key, value) in self.fields() {
+            match (Label::of(key), value.scalar()) {
+                (Some(Label::Id), _) if names_person => {}
+                (Some(label), Some(it)) => {
+                    values.push((&**key, identity::join([(label, &*it.shown)])))
+                }
+                (Some(Label::Person), None) => values.push(("user_id", value.own_id())),
+                _ => {}
+            }
+        }
+        identity::id_among(values.into_iter().filter(|(_, id)| !id.is_empty())).unwrap_or_default()
+    }
+
+    /// The id of an object that is known to be a person.
+    fn own_id(&self) -> String {
+        let values = self.fields().iter().filter_map(|(key, it)| Some((&**key, it.scalar()?)));
+        identity::join(identity::id_among(values).map(|it| (Label::Id, &*it.shown)))
+    }
+
     /// Returns true if somewhere inside is a list of students, other than the one that `outer` is.
     fn holds_class(&self, outer: Evidence) -> bool {
         const OWN_LISTS: [&str; 6] = ["attach", "file", "answer", "comment", "history", "plugin"];
@@ -210,8 +232,9 @@ impl Records<'_> {
     }
 
     fn add(&mut self, record: &Node, key: &str) {
-        let mut delivery =
-            Delivery::at(&self.next_place()).or_from(&record.identity()).or_from(&short(key));
+        let mut delivery = Delivery::at(&self.next_place())
+            .or_from_student(&record.identity(), &record.platform_id())
+            .or_from(&short(key));
         record.collect_texts(&mut delivery.texts);
         self.found.push(delivery);
     }
@@ -230,6 +253,7 @@ impl Records<'_> {
         let lines = text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty());
         let damaged = |file: &str, text: &str, place: String| Delivery {
             problems: vec![format!("the JSON is damaged at {place}")],
+            is_list: true,
             ..Delivery::of_text(file, text)
         };
         if !lines

@@ -9,6 +9,8 @@ pub struct Group {
     pub path: String,
     /// What the paths call the student; empty for a loose file.
     pub name: String,
+    /// The student's id on the platform, if the name has one.
+    pub id: String,
     pub owner: Owner,
     /// Their indices in the archive; none for an empty folder.
     pub files: Vec<usize>,
@@ -59,15 +61,17 @@ pub fn groups(paths: &[&str]) -> Vec<Group> {
     groups
 }
 
-/// Returns the student whom a platform has named in the path of an unpacked file, or nothing.
-pub fn student_of(path: &str) -> String {
+/// Returns the name and the id that a platform has put into the path of an unpacked file, or nothing.
+pub fn student_of(path: &str) -> (String, String) {
     let path = path.replace('\\', "/");
-    let name = match named_by_platform(&path) {
-        Some((_, group)) => group.name,
-        None if is_online_text(&path) => name_of(folder_of(&path)).to_string(),
-        None => String::new(),
+    let person = folders_of(&path).map(name_of).filter(|it| is_person_with_id(it)).last();
+    let of_text = Some(name_of(folder_of(&path))).filter(|_| is_online_text(&path));
+    let Group { name, id, .. } = match named_by_platform(&path) {
+        Some((_, group)) => group,
+        None if let Some(folder) = of_text.or(person) => group("", folder, Owner::Likely),
+        None => return Default::default(),
     };
-    if name.trim_matches('.').is_empty() { String::new() } else { name }
+    if name.trim_matches('.').is_empty() { Default::default() } else { (name, id) }
 }
 
 struct Layout<'a> {
@@ -108,19 +112,23 @@ impl<'a> Layout<'a> {
 fn named_by_platform(path: &str) -> Option<(&str, Group)> {
     folders_of(path).chain([path]).find_map(|place| {
         let name = name_of(place);
-        let (shared, student, owner) = moodle(name).or(blackboard(name)).or(canvas(name))?;
+        let (shared, student, id, owner) =
+            moodle(name).or(blackboard(name)).or(canvas_quiz(name)).or(canvas(name))?;
         let start = place.trim_end_matches('/').len() - name.len();
-        Some((&path[..start + shared], group(place, student, owner)))
+        Some((
+            &path[..start + shared],
+            Group { id: id.to_string(), ..group(place, student, owner) },
+        ))
     })
 }
 
-/// The length of what a student's names begin with, the student, and how sure that is.
-type Naming<'a> = Option<(usize, &'a str, Owner)>;
+/// The length of what a student's names begin with, the student, the id, and how sure that is.
+type Naming<'a> = Option<(usize, &'a str, &'a str, Owner)>;
 
 /// `Ada Lovelace_101_assignsubmission_file_`, as a folder or before the name of a file.
 fn moodle(name: &str) -> Naming<'_> {
     let (student, _) = name.split_once("_assignsubmission_")?;
-    Some((student.len(), student, Owner::Certain))
+    Some((student.len(), student, number_in(student), Owner::Certain))
 }
 
 /// `Homework_alovelace_attempt_2026-10-01-10-00-00_result.txt`.
@@ -130,24 +138,51 @@ fn blackboard(name: &str) -> Naming<'_> {
     let (start, rest) = name.split_once("_attempt_")?;
     let time = rest.get(..TIME.len()).filter(|time| time.split('-').all(is_number))?;
     let shared = name.len() - rest.len() + time.len();
-    Some((shared, start.rsplit('_').next()?, Owner::Certain))
+    let student = start.rsplit('_').next()?;
+    Some((shared, student, student, Owner::Certain))
+}
+
+/// `lovelace_ada101_question_77_5001_result.txt`, an upload in a quiz of Canvas.
+fn canvas_quiz(name: &str) -> Naming<'_> {
+    let (student, rest) = name.split_once("_question_")?;
+    let id = &student[student.trim_end_matches(|it: char| it.is_ascii_digit()).len()..];
+    let has_numbers =
+        is_number(id) && rest.split('_').take(2).filter(|it| is_number(it)).count() == 2;
+    has_numbers.then_some((student.len(), student, id, Owner::Likely))
 }
 
 /// `lovelaceada_LATE_101_5001_result.txt`, `lovelaceada_101_text.html` or `…_link.html`.
+///
+/// The name of a student or a group is in lower case, and keeps the letters, digits and underscores of
+/// any script. Anonymous grading has `anon_aB3xZ` in place of name and id, after any `LATE`. The source
+/// is `lib/content_zipper.rb` of canvas-lms.
 fn canvas(name: &str) -> Naming<'_> {
-    let mut pieces = name.split('_').filter(|piece| !piece.eq_ignore_ascii_case("late"));
-    let (student, id, next) = (pieces.next()?, pieces.next()?, pieces.next()?);
-    let is_file = is_number(next) && next.len() >= 4 && pieces.next().is_some();
-    let is_canvas = student.chars().all(|letter| letter.is_lowercase() || letter == '-')
-        && is_number(id)
-        && (is_file || matches!(next, "text.html" | "link.html"));
-    let shared = name.find(id).filter(|_| is_canvas)? + id.len();
-    Some((shared, &name[..shared], Owner::Likely))
+    name.match_indices('_').find_map(|(shared, _)| {
+        let (student, rest) = (&name[..shared], &name[shared + 1..]);
+        let is_file = rest.split_once('_').is_some_and(|(id, _)| is_number(id) && id.len() >= 4);
+        if !is_file && !matches!(rest, "text.html" | "link.html") {
+            return None;
+        }
+        let (start, id) = student.rsplit_once('_')?;
+        if matches!(start, "anon" | "LATE_anon") {
+            return Some((shared, student.trim_start_matches("LATE_"), id, Owner::Likely));
+        }
+        let is_dropped = |it: char| it.is_ascii() && !it.is_alphanumeric() && !"-_".contains(it);
+        let start = start.trim_end_matches("_LATE");
+        let is_name = !start.contains(char::is_uppercase) && !start.contains(is_dropped);
+        (is_name && is_number(id)).then_some((shared, student, id, Owner::Likely))
+    })
 }
 
 fn group(path: &str, name: &str, owner: Owner) -> Group {
     let path = path.trim_end_matches('/').to_string();
-    Group { path, name: name.to_string(), owner, files: Vec::new() }
+    Group {
+        path,
+        name: name.to_string(),
+        id: number_in(name).to_string(),
+        owner,
+        files: Vec::new(),
+    }
 }
 
 /// Returns true for what operating systems and editors leave in a folder.
@@ -164,8 +199,19 @@ fn is_online_text(path: &str) -> bool {
     name_of(path) == "onlinetext.html"
 }
 
+/// Returns true for `Ada Lovelace_101`, and false for `sheet_1` or `Week 1_2026`.
+fn is_person_with_id(folder: &str) -> bool {
+    let (name, id) = folder.rsplit_once('_').unwrap_or_default();
+    is_number(id) && name.contains(' ') && !name.contains(char::is_numeric)
+}
+
 fn is_numbered(name: &str) -> bool {
-    name.rsplit_once('_').is_some_and(|(_, id)| is_number(id))
+    !number_in(name).is_empty()
+}
+
+/// Returns the id of `Ada Lovelace_101`, or nothing.
+fn number_in(name: &str) -> &str {
+    name.rsplit_once('_').map(|(_, id)| id).filter(|id| is_number(id)).unwrap_or_default()
 }
 
 fn is_number(text: &str) -> bool {

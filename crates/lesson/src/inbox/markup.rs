@@ -52,6 +52,26 @@ impl<'a> Tag<'a> {
         is_name.then(|| (tag(), rest))
     }
 
+    /// Returns the letters that Moodle has replaced by this picture, if they can be part of a link or
+    /// end one. The link's checksum then shows whether they are right.
+    fn emoticon(&self) -> Option<&'static str> {
+        const EMOTICONS: [(&str, &str); 8] = [
+            ("surprise", "8-o"),
+            ("dead", "xx-P"),
+            ("thoughtful", "V-."),
+            ("shy", "8-."),
+            ("cool", "B-)"),
+            ("wideeyes", "8-)"),
+            ("blackeye", "P-|"),
+            ("angry", "8-["),
+        ];
+        // The alternative text is translated, so only the address tells which one it is.
+        let address = self.attribute("src").filter(|_| self.name == "img")?;
+        let (_, file) = address.rsplit_once("/s/").or_else(|| address.rsplit_once("=s%2F"))?;
+        let name = file.split(['.', '?', '&']).next()?;
+        EMOTICONS.iter().find(|(known, _)| *known == name).map(|(_, letters)| *letters)
+    }
+
     /// Returns true if the tag separates the words on its sides.
     fn is_gap(&self) -> bool {
         const INLINE: [&str; 17] = [
@@ -115,6 +135,7 @@ impl Content {
             }
             Token::Text(text) => unescape(text, &mut self.shown),
             Token::Comment(text) => self.push_link([*text]),
+            Token::Tag(tag) if let Some(letters) = tag.emoticon() => self.shown.push_str(letters),
             Token::Tag(tag) => {
                 let had_no_link = self.hidden.is_empty();
                 // Word stores the fragment of an address apart, and without its `#`.

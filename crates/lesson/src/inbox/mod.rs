@@ -15,6 +15,7 @@ mod identity;
 mod table;
 mod delimited;
 mod json;
+mod fenced;
 mod document;
 mod mail;
 mod archive;
@@ -37,7 +38,7 @@ use self::mail::Mail;
 /// are read when the iterator reaches them.
 pub fn open<'a>(path: &str, bytes: &'a [u8]) -> impl Iterator<Item = Delivery> + use<'a> {
     let path = path.to_string();
-    let student = layout::student_of(&path);
+    let (student, id) = layout::student_of(&path);
     let deliveries = match bytes.len() > FILE_MAX {
         true => unread(&path, too_large()),
         false => read(&path, Cow::Borrowed(bytes), &Budget::new()),
@@ -46,7 +47,7 @@ pub fn open<'a>(path: &str, bytes: &'a [u8]) -> impl Iterator<Item = Delivery> +
         ENTRIES_MAX => {
             Delivery::unread(&path, format!("only the first {ENTRIES_MAX} hand-ins are read"))
         }
-        _ => delivery.or_from(&student),
+        _ => delivery.or_from_student(&student, &id),
     })
 }
 
@@ -57,22 +58,30 @@ fn read<'a>(file: &str, bytes: Cow<'a, [u8]>, budget: &Budget) -> Deliveries<'a>
     if let Some(delivery) = binary::read(file, &bytes) {
         return one(delivery);
     }
+    let is_guessed = text::is_guessed(&bytes);
     let text = text::decode(bytes);
     if text.trim().is_empty() {
         return unread(file, "the file is empty");
     }
-    if !mail::begins_with_mail(&text) {
-        if json::is_json(&text) {
-            return json::read(file, &text, budget);
-        }
-        if let Some(dialect) = delimited::dialect(file, &text) {
-            return delimited::read(file, text, dialect, budget);
-        }
-        if !mail::has_mail(&text) {
-            return document::read(file, &text, budget);
-        }
+    if mail::begins_with_mail(&text) {
+        return read_mailbox(file, text, budget);
     }
-    read_mailbox(file, text, budget)
+    let (data, prose) = fenced::data_in(&text).unzip();
+    let text = data.map_or(text, Cow::Owned);
+    let prose = prose.map(|prose| Delivery::of_text(file, &prose)).filter(Delivery::has_link);
+    let deliveries = if json::is_json(&text) {
+        json::read(file, &text, budget)
+    } else if let Some(dialect) = delimited::dialect(file, &text) {
+        delimited::read(file, text, dialect, budget)
+    } else if mail::has_mail(&text) {
+        return read_mailbox(file, text, budget);
+    } else {
+        document::read(file, &text, budget)
+    };
+    let deliveries = deliveries.chain(prose);
+    Box::new(
+        deliveries.map(move |it| if is_guessed { it.guessed_from("Windows-1252") } else { it }),
+    )
 }
 
 fn unread<'a>(file: &str, why: impl Into<String>) -> Deliveries<'a> {
@@ -94,7 +103,11 @@ fn read_archive<'a>(
         return Err("the archive is empty".to_string());
     }
     let file = file.to_string();
-    Ok(Box::new(groups.into_iter().flat_map(move |it| read_group(&file, &archive, it, &inside))))
+    Ok(Box::new(groups.into_iter().flat_map(move |group| {
+        let is_guessed = !group.name.is_ascii() && archive.has_guessed_paths();
+        let deliveries = read_group(&file, &archive, group, &inside);
+        deliveries.map(move |it| if is_guessed { it.guessed_from("code page 850") } else { it })
+    })))
 }
 
 /// Reads the files of an archive that seem to be from one student.
@@ -106,7 +119,9 @@ fn read_group<'a>(
 ) -> Deliveries<'a> {
     let place = format!("{file}/{}", group.path);
     if group.files.is_empty() {
-        return one(Delivery::unread(&place, "the folder is empty").or_from(&group.name));
+        return one(
+            Delivery::unread(&place, "the folder is empty").or_from_student(&group.name, &group.id)
+        );
     }
     let (file, archive, budget) = (file.to_string(), archive.clone(), budget.clone());
     let parts = group.files.into_iter().flat_map(move |index| {
@@ -119,12 +134,14 @@ fn read_group<'a>(
 
     match (senders(Box::new(parts), group.owner == Owner::Certain), group.owner) {
         (Senders::Several(parts), Owner::Unknown) => parts,
-        (Senders::Several(parts), _) => Box::new(parts.map(move |it| it.or_from(&group.name))),
+        (Senders::Several(parts), _) => {
+            Box::new(parts.map(move |it| it.or_from_student(&group.name, &group.id)))
+        }
         (Senders::One(parts), Owner::Unknown) => {
-            one(Delivery::of_unknown(&place, parts).or_from(&group.name))
+            one(Delivery::of_unknown(&place, parts).or_from_student(&group.name, &group.id))
         }
         (Senders::One(parts), _) => {
-            let mut whole = Delivery::at(&place).or_from(&group.name);
+            let mut whole = Delivery::at(&place).or_from_student(&group.name, &group.id);
             whole.extend(parts);
             one(whole)
         }
@@ -153,7 +170,7 @@ fn read_mailbox<'a>(file: &str, text: Cow<'a, str>, budget: &Budget) -> Deliveri
 /// Returns the mail with its attachments, and then what it passes on from others.
 fn read_mail<'a>(file: &str, mail: Mail, budget: &Budget) -> Deliveries<'a> {
     let Mail { sender, texts, attachments, problems } = mail;
-    let mut own = Delivery { file: file.to_string(), identity: sender.clone(), texts, problems };
+    let mut own = Delivery { identity: sender.clone(), texts, problems, ..Delivery::at(file) };
     let mut passed_on: Vec<Deliveries<'a>> = Vec::new();
     for attachment in attachments {
         let file = format!("{file}/{}", attachment.name);

@@ -53,6 +53,19 @@ impl Row {
         self.values().filter_map(|(column, text)| Some((column, Label::of(text)?))).collect()
     }
 
+    /// Returns true for a sentence such as `Hi, my link is …`.
+    fn is_prose(&self) -> bool {
+        let is_clause = |it: &Content| {
+            it.has_link() && it.shown.starts_with(' ') && it.shown.trim().contains(' ')
+        };
+        self.cells.iter().any(|(_, content)| is_clause(content))
+    }
+
+    /// Returns true for the line below the header of a table in Markdown.
+    fn is_rule(&self) -> bool {
+        self.values().all(|(_, text)| text.len() > 1 && text.trim_matches(['-', ':']).is_empty())
+    }
+
     /// Returns true if a cell is an id or a mail address, as none of a header is.
     fn has_data(&self) -> bool {
         let is_id = |text: &str| {
@@ -90,7 +103,9 @@ pub fn likeness(sample: &[Row]) -> usize {
     let Some(at) = header(sample) else {
         let width = sample.first().map_or(0, |row| row.width);
         let is_regular = width > 1 && sample.iter().all(|row| row.width == width);
-        return usize::from(is_regular && linked.len() > 1);
+        let is_quoted = |row: &&Row| row.values().next().is_some_and(|(_, it)| it.starts_with('>'));
+        let is_prose = linked.iter().all(|row| row.is_prose()) || linked.iter().any(is_quoted);
+        return usize::from(is_regular && linked.len() > 1 && !is_prose);
     };
     let (header, rows) = (&sample[at], &sample[at + 1..]);
     let fits = |row: &Row| row.width == header.width;
@@ -115,16 +130,34 @@ pub fn deliveries<'a>(file: &str, mut rows: impl Iterator<Item = Row> + 'a) -> D
 
     let mut labels = heading.labels();
     labels.retain(|(_, label)| *label != Label::Other);
+    let id_column = identity::id_among(heading.values().map(|(column, label)| (label, column)));
     // Exports that were joined repeat their header.
     let is_heading = move |row: &Row| row.values().eq(heading.values()) && !row.has_link();
-    let rows = sample.into_iter().chain(rows).filter(move |row| !is_heading(row));
+    let rows = sample.into_iter().chain(rows).filter(move |row| !is_heading(row) && !row.is_rule());
     let file = file.to_string();
     Box::new(rows.map(move |mut row| Delivery {
         file: format!("{file}, {}", row.place),
         identity: identity_of(&row, &labels),
+        platform_id: id_of(&row, &labels, id_column),
+        is_list: false,
         problems: row.problem.take().into_iter().collect(),
         texts: row.into_cells().flat_map(Content::into_texts).collect(),
     }))
+}
+
+fn id_of(row: &Row, labels: &[(usize, Label)], id_column: Option<usize>) -> String {
+    let mut ids =
+        row.values().filter(|(column, _)| labels.binary_search(&(*column, Label::Id)).is_ok());
+    let best = row.values().find(|(column, _)| Some(*column) == id_column);
+    let id = ids.find_map(|(_, id)| participant(id));
+    let id = id.or(best.map(|(_, id)| participant(id).unwrap_or(id)));
+    identity::join(id.map(|id| (Label::Id, id)))
+}
+
+/// Moodle's worksheet has `Participant 101` or `Teilnehmer/in101` where its archive has `101`.
+fn participant(id: &str) -> Option<&str> {
+    let (word, number) = id.split_at(id.find(|letter: char| letter.is_ascii_digit())?);
+    (word.len() > 6 && (word.ends_with(' ') || word.contains('/'))).then_some(number)
 }
 
 /// Without labels, the first two cells before the link stand for the student.

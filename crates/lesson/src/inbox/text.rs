@@ -26,6 +26,11 @@ fn decode_slice(bytes: &[u8]) -> Cow<'_, str> {
     })
 }
 
+/// Returns true if [`decode`] has to guess the encoding.
+pub fn is_guessed(bytes: &[u8]) -> bool {
+    !is_utf16(bytes) && encoding::decode(bytes).is_err()
+}
+
 /// Returns true if bytes begin with the mark of UTF-16.
 pub fn is_utf16(bytes: &[u8]) -> bool {
     matches!(bytes, [0xff, 0xfe, ..] | [0xfe, 0xff, ..])

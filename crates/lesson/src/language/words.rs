@@ -103,6 +103,9 @@ words! {
     NO_LINK = "Cannot make a link: {why}.",
     DELETE = "Delete my results",
     DELETE_QUESTION = "Delete your answers and solutions?",
+    REPLAYING = "Checking your saved results…",
+    NOT_REPLAYED = "Your saved results cannot be checked. Check your connection, and load the page again.",
+    REOPENED = "This lesson has changed. Please redo:",
 
     NOT_SAVED = "The learning platform has not saved your progress. Check your connection, or open this activity again.",
     NO_PLATFORM = "No learning platform was found. Your results stay in this browser.",
@@ -122,4 +125,5 @@ words! {
     SOLUTION = "Solution",
     WITH_SOLUTIONS = "With solutions",
     YOUR_MOVES = "Your moves",
+    ONLINE = "Play this lesson at:",
 }

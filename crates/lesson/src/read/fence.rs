@@ -93,19 +93,38 @@ impl Kind {
         by_name.or(is_scenario.then_some(Kind::Scenario)).or_else(|| Some(by_keys(content)?.0))
     }
 
+    /// Returns true if a block with another name has the lines of a task. As code, it would
+    /// give the answers away.
+    pub fn is_task_in(name: &str, content: &str) -> bool {
+        let is_task = |kind: Kind| matches!(kind, Kind::Predict | Kind::Exercise | Kind::Explore);
+        let has = |keys: &[&str]| {
+            content.lines().filter_map(split_key).any(|(key, _)| keys.contains(&key.as_str()))
+        };
+        if is_language(name) {
+            return Kind::meant_by(name, content).is_some_and(is_task);
+        }
+        let is_asked =
+            has(&["question", "goal"]) && has(&["choice", "server", "moves", "solution"]);
+        is_asked || has_telling_line(content) && by_keys(content).is_some_and(|it| is_task(it.0))
+    }
+
     /// Returns the kind of block whose lines a text has, if no prose or code would have them.
     pub fn unfenced(text: &str) -> Option<Kind> {
-        let is_telling = |(key, value): (String, &str)| match &*key {
-            "choice" | "try" => value.contains('|'),
-            "run to" | "play to" => read_time(value).is_ok(),
-            "done when" | "fault kinds" => true,
-            _ => false,
-        };
-        if !text.lines().filter_map(split_key).any(is_telling) {
+        if !has_telling_line(text) {
             return None;
         }
         by_keys(text).filter(|(_, count)| *count > 1).map(|(kind, _)| kind)
     }
+}
+
+/// Returns true if a text has a line that only the blocks of a lesson have.
+fn has_telling_line(text: &str) -> bool {
+    text.lines().filter_map(split_key).any(|(key, value)| match &*key {
+        "choice" | "try" => value.contains('|'),
+        "run to" | "play to" => read_time(value).is_ok(),
+        "done when" | "fault kinds" => true,
+        _ => false,
+    })
 }
 
 /// Returns the kind that has the most of a text's keys, and their number. Of two, it is the one with

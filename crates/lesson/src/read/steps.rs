@@ -228,17 +228,18 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Shows a block as code, unless it was meant as a block of the lesson.
+    /// Shows a block as code, unless it has the lines of a task.
     fn other_block(&mut self, name: &str, content: String, range: Range<usize>) {
         let line = self.line_of(range.start);
-        if let Some(kind) = Kind::meant_by(name, &content) {
-            let what = match name {
-                "" => "this block has no name".to_string(),
-                _ => format!("unknown block {}", quote(name)),
-            };
-            let message =
-                format!("{what}{} To show it as code, name it `text`", hint(Some(kind.name())));
-            return self.leave_out(Some(kind), Problem::error(line, message), false);
+        let meant = Kind::meant_by(name, &content);
+        let what = match name {
+            "" => "this block has no name".to_string(),
+            _ => format!("unknown block {}", quote(name)),
+        };
+        let guess = hint(meant.map(Kind::name));
+        if Kind::is_task_in(name, &content) {
+            let message = format!("{what}{guess} To show it as code, name it `text`");
+            return self.leave_out(meant, Problem::error(line, message), false);
         }
         let is_closed = self.source[range.clone()]
             .lines()
@@ -246,13 +247,15 @@ impl<'a> Reader<'a> {
             .any(|it| Fence::of(it.trim_start_matches('>')).is_some());
         if !is_closed {
             self.advise(line, "this block has no end, so readers see the rest of the file as code");
-        } else if !is_language(name) {
-            let name = quote(name);
+        } else if meant.is_some() {
             self.advise(
                 line,
-                format!(
-                    "unknown block {name}: readers see it as code; if they should, name it `text`"
-                ),
+                format!("{what}{guess} Readers see it as code; if they should, name it `text`"),
+            );
+        } else if !is_language(name) {
+            self.advise(
+                line,
+                format!("{what}: readers see it as code; if they should, name it `text`"),
             );
         }
         self.show_code(content, range);
