@@ -73,6 +73,8 @@ pub use interleave_player as player;
 mod compat;
 pub use compat::*;
 
+mod animation;
+
 mod parallel;
 
 #[cfg(not(target_arch = "wasm32"))]

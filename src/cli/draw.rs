@@ -5,15 +5,14 @@ use std::fs;
 use clap::{Args, ValueEnum};
 
 use super::{Out, Verdict, input, lesson, progress, remark, values};
+use crate::animation::{END_DELAY, FRAMES, Film};
 use crate::draw::still::Still;
 use crate::draw::{Drawing, Theme, stage, svg};
 use crate::formats::picture;
 use crate::lesson::moment::Moment;
-use crate::narration::pacing::{self, Narrator, Progress, reading_time};
 use crate::raster;
 use crate::scenario::FullScenario;
 use crate::scenario::diagnostic::{one_of, quote};
-use crate::scenario::limits::MAX_EVENTS;
 use crate::scenario::link::{self, Position};
 use crate::scenario::run::advance;
 use crate::scenario::units;
@@ -210,36 +209,18 @@ fn save(path: &str, file: Vec<u8>) -> Result<Verdict, String> {
     Ok(Verdict::Good)
 }
 
-/// The length of a frame that shows movement, in milliseconds.
-const FRAME_MS: u16 = 80;
-/// The maximum number of frames of an animation.
-const FRAMES: usize = 600;
-
-/// Returns the frames of an animation, each with its length in hundredths of a second. It has the
-/// pace of the page: captions stay until they are read, and messages can be followed.
+/// Returns the frames of an animation, each with its length in hundredths of a second.
 fn film(
     session: &mut dyn Session,
     scenario: &FullScenario,
     (from, to): (Time, Time),
     mut figure: impl FnMut(&mut dyn Session) -> Drawing,
 ) -> Result<Vec<(Drawing, u16)>, String> {
-    let captions = pacing::captions(&scenario.says);
-    let mut narrator = Narrator::default();
-    let frame = (f64::from(FRAME_MS), MAX_EVENTS);
     advance(session, from).map_err(|why| format!("the run was ended early: {why}"))?;
-    let read = |text: &str| u16::try_from(reading_time(text) / 10).unwrap_or(u16::MAX);
-    let first = scenario.caption_at(from).map_or(100, |say| read(&say.text));
-    let mut frames = vec![(figure(session), first)];
-    while session.now() < to {
-        match narrator.advance(session, &captions, to, frame, &|| false) {
-            Progress::Passes(_) => frames.push((figure(session), FRAME_MS / 10)),
-            Progress::Holds => {
-                let text = scenario.caption_at(session.now()).map_or("", |say| &say.text);
-                frames.push((figure(session), read(text)));
-                narrator.resume();
-            }
-            Progress::Ended => break,
-        }
+    let mut film = Film::new(&scenario.says, to);
+    let mut frames = vec![(figure(session), film.reading_delay(from))];
+    while let Some(delay) = film.advance(session) {
+        frames.push((figure(session), delay));
         if frames.len() > FRAMES {
             let (end, most) = (Span(session.now()), FRAMES);
             return Err(format!(
@@ -248,7 +229,7 @@ fn film(
         }
     }
     if let Some((_, last)) = frames.last_mut() {
-        *last = (*last).max(200);
+        *last = (*last).max(END_DELAY);
     }
     Ok(frames)
 }

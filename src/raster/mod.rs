@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::Tree;
 
+use crate::animation::Gif;
 use crate::draw::{Drawing, Theme, svg};
 
 /// The maximum number of letters that a warning names.
@@ -46,7 +47,7 @@ pub fn png(drawing: &Drawing, theme: Theme, scale: f32) -> Result<Vec<u8>, Strin
 }
 
 /// Returns drawings as an animated GIF file that repeats, each shown for `delay` hundredths of a
-/// second. The colours of a drawing are few, so one palette serves all frames.
+/// second.
 pub fn gif<'a>(
     frames: impl IntoIterator<Item = &'a (Drawing, u16)>,
     theme: Theme,
@@ -54,19 +55,12 @@ pub fn gif<'a>(
     let wrong = |error: gif::EncodingError| error.to_string();
     let mut frames = frames.into_iter().peekable();
     let (first, _) = frames.peek().ok_or("an animation needs at least one frame")?;
-    let (width, height) = (first.width as u16, first.height as u16);
-    let mut file = Vec::new();
-    let mut encoder = gif::Encoder::new(&mut file, width, height, &[]).map_err(wrong)?;
-    encoder.set_repeat(gif::Repeat::Infinite).map_err(wrong)?;
+    let mut file =
+        Gif::new(first.width.round() as u16, first.height.round() as u16).map_err(wrong)?;
     for (drawing, delay) in frames {
-        let pixmap = pixels(drawing, theme, 1.0)?;
-        let mut data = pixmap.take();
-        let mut frame = gif::Frame::from_rgba_speed(width, height, &mut data, 10);
-        frame.delay = *delay;
-        encoder.write_frame(&frame).map_err(wrong)?;
+        file.add(pixels(drawing, theme, 1.0)?.take(), *delay).map_err(wrong)?;
     }
-    drop(encoder);
-    Ok(file)
+    file.finish().map_err(wrong)
 }
 
 #[cfg(test)]

@@ -36,7 +36,7 @@ test('one click puts the run without its flaw beside it', async ({ open, app, pa
 test('the builder offers panels, and locks the link below a locked frame', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election' });
   await button(app, 'Share').click();
-  await app().getByLabel('What to copy').selectOption({ label: 'Frame, for a page or a course (HTML)' });
+  await app().getByLabel('Link or embed').selectOption({ label: 'Embed in a page or a course (HTML)' });
   await app().locator('#share-panels').selectOption({ label: 'clients' });
   await app().locator('#share-3').selectOption({ label: 'only watch' });
   const text = await snippet(page, 'edit=0');
@@ -47,7 +47,7 @@ test('the builder offers panels, and locks the link below a locked frame', async
 test('a sequence diagram has the captions of its span', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-figure-8&t=0.17s' });
   await button(app, 'Share').click();
-  await app().getByLabel('What to copy').selectOption({ label: 'Sequence diagram in Markdown (Mermaid)' });
+  await app().getByLabel('Link or embed').selectOption({ label: 'Sequence diagram in Markdown (Mermaid)' });
   assert.doesNotMatch(await snippet(page, 'Figure 8 of the Raft paper'), /n5 leads term 5/);
   await app().locator('#share-span').selectOption({ label: 'the last 100 ms' });
   assert.doesNotMatch(await snippet(page, 'n1 becomes leader of term 4'), /Figure 8 of the Raft paper/);

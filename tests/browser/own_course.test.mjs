@@ -70,9 +70,9 @@ test('a course is put together in the form, and its text follows', async ({ open
 
   await page.reload();
   await button(page, 'Text').click();
-  const expected = `---\ncourse: Verteilte Systeme\nlang: de\n---\n\n## First chapter\n\n${block('lesson', MINE)}\n`
+  const expected = `---\ncourse: Verteilte Systeme\nedition: N\nlang: de\n---\n\n## First chapter\n\n${block('lesson', MINE)}\n`
     + `lesson: slow-or-crashed\nlesson: who-is-in-charge\n\n\`\`\`words\n${GERMAN}\`\`\`\n`;
-  assert.equal(await page.locator('#lesson-markdown').inputValue(), expected);
+  assert.equal((await page.locator('#lesson-markdown').inputValue()).replace(/^edition: \d+$/m, 'edition: N'), expected);
 });
 
 test('an error of an own lesson stands below it, and the preview follows the cursor', async (lecturer) => {
@@ -108,8 +108,8 @@ test('a student goes through a course in its language, and Back leads back', asy
 
   await open({ hash: await linkOf(lecturer, COURSE.replace('Three servers', 'Drei Server')) });
   await page.getByText(/^Ihr Ergebnis: 2 von \d+/).click();
-  page.once('dialog', (dialog) => dialog.accept());
   await button(page, 'Meine Ergebnisse löschen').click();
+  await button(page.getByRole('dialog'), 'Meine Ergebnisse löschen').click();
   await page.reload();
   await page.getByText(/^Ihr Ergebnis: 0 von/).waitFor();
 });
@@ -180,6 +180,14 @@ test('a handout has pictures, and solutions on request', async (lecturer) => {
   await handout.getByText('What do the followers do?').waitFor();
   assert.ok((await handout.locator('figure svg').count()) > 10);
   assert.equal(await handout.locator('.solution, .right').count(), 0);
+
+  await page.getByLabel('Public address of the site').fill('uni.example/lab');
+  await page.getByLabel('Your page with the link').fill('uni.example/course?id=4');
+  await eventually(async () => assert.deepEqual(await handout.locator('.address a').allTextContents(), [
+    'https://uni.example/course?id=4',
+    'https://uni.example/lab/lessons/slow-or-crashed/',
+    'https://uni.example/lab/lessons/who-is-in-charge/',
+  ]));
 
   await page.getByLabel('With solutions').check();
   await handout.getByText('A follower waits at least 150 ms').waitFor();

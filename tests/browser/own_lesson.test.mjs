@@ -166,7 +166,7 @@ test('a link opens the lesson for a student, and a damaged one says why not', as
 
   const { open, page, axe } = await lecturer.fresh();
   await open({ hash: `${hash.slice(0, 70)}%20${hash.slice(70)}).` });
-  await page.getByText('Not an Interleave lesson').waitFor();
+  await page.getByText('An independent lesson').waitFor();
   assert.doesNotMatch(await page.locator('body').innerText(), /waits at least|Write a lesson/);
   assert.deepEqual(await axe(), []);
   await predict(page, 'They keep their leader');
@@ -195,7 +195,7 @@ test('hostile text stays text, also in one file from a disk', async (lecturer) =
   const requests = [];
   page.on('request', (request) => /^(data|blob):/.test(request.url()) || requests.push(request.url()));
   await page.goto(pathToFileURL(file).href);
-  await page.getByText('Not an Interleave lesson').waitFor();
+  await page.getByText('An independent lesson').waitFor();
   assert.equal(await page.locator('.lesson h1').textContent(), markup);
   const links = await page.locator('.lesson-body a').evaluateAll((all) => all.map((a) => [a.text, a.target, a.rel]));
   assert.deepEqual(links, [['b', '_blank', 'noopener noreferrer']]);

@@ -56,7 +56,7 @@ test('the snippet for reveal.js takes the keys, and hands them back at either en
   async ({ open, app, page, server }) => {
     await open({ hash });
     await button(app, 'Share').click();
-    await app().getByLabel('What to copy').selectOption('Slide of reveal.js');
+    await app().getByLabel('Link or embed').selectOption('Embed in reveal.js');
     const snippet = await app().locator('#share-link').inputValue();
     await page.goto(`${server.origin}${FRAME_PATH}?src=about:blank&sandbox=allow-scripts`);
     await page.evaluate(showSlide, snippet);

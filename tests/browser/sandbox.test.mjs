@@ -1,21 +1,28 @@
-// In the sandbox that the manual recommends, no button silently does nothing.
+// In a sandbox, no button silently does nothing.
 
 import { assert, more, test } from './support.mjs';
 
 const SANDBOX = { sandbox: 'allow-scripts', viewport: { width: 1100, height: 720 } };
+/** A wiki's frame, in which the page keeps its origin. */
+const WITH_ORIGIN = { ...SANDBOX, sandbox: 'allow-scripts allow-same-origin' };
 const RUN = '#/g/raft-first-election&t=0.5s';
 const button = (app, name) => app().getByRole('button', { name, exact: true });
 
 /** Returns the text that the frame offers to copy, and closes its dialog. */
 async function offered({ app, page }) {
-  const dialog = app().getByRole('dialog', { name: /^This frame/ });
+  const dialog = app().getByRole('dialog', { name: /^This page/ });
   const text = await dialog.getByRole('textbox').inputValue();
   await page.keyboard.press('Escape');
   await dialog.waitFor({ state: 'detached' });
   return text;
 }
 
-test('a link to a new tab offers its address', SANDBOX, async (fixture) => {
+function testInBoth(name, body) {
+  test(name, SANDBOX, body);
+  test(`${name}, also with an origin`, WITH_ORIGIN, body);
+}
+
+testInBoth('a link to a new tab offers its address', async (fixture) => {
   const { open, app, axe, server, expectProblem } = fixture;
   expectProblem(/allow-popups/);
   await open({ query: 'embed=1', hash: RUN });
@@ -29,7 +36,7 @@ test('a link to a new tab offers its address', SANDBOX, async (fixture) => {
   assert.ok(await app().getByRole('dialog', { name: 'Help' }).isVisible());
 });
 
-test('every file of Share offers its text or an address', SANDBOX, async (fixture) => {
+testInBoth('every file of Share offers its text or an address', async (fixture) => {
   const { open, app } = fixture;
   await open({ hash: RUN });
   await button(app, 'Share').click();
@@ -59,7 +66,7 @@ test('a form is applied by its button and by Enter', SANDBOX, async ({ open, app
   }
 });
 
-test('a result is offered as text, and deleted after a question', SANDBOX, async (fixture) => {
+testInBoth('a result is offered as text, and deleted after a question', async (fixture) => {
   const { open, app } = fixture;
   await open({ path: 'lessons/who-is-in-charge/', hash: '' });
   const showResult = async () => {
@@ -83,3 +90,15 @@ test('a result is offered as text, and deleted after a question', SANDBOX, async
   await showResult();
   assert.equal(await name.inputValue(), '');
 });
+
+for (const { sandbox, viewport } of [SANDBOX, WITH_ORIGIN]) {
+  test(`a tab that inherits the sandbox "${sandbox}" offers its files`, { sandbox: `${sandbox} allow-popups`, viewport }, async ({ open, app, context }) => {
+    await open({ query: 'embed=1', hash: RUN });
+    const [page] = await Promise.all([context.waitForEvent('page'), app().getByRole('link', { name: 'Open in full' }).click()]);
+    await button(() => page, 'Share').click();
+    for (const name of ['Save as SVG', 'Download the scenario']) {
+      await page.getByText(name, { exact: true }).click();
+      assert.match(await offered({ app: () => page, page }), /Electing the first leader/);
+    }
+  });
+}

@@ -69,13 +69,13 @@ test('every snippet opens, in the frame that it describes', async (fixture) => {
   const seen = await openWithCrash(fixture);
   await button(app, 'Share').click();
   const other = await fresh();
-  const what = app().getByLabel('What to copy');
+  const what = app().getByLabel('Link or embed');
   for (const [kind, tell] of [
-    ['Frame, for a page or a course (HTML)', /^<iframe src="([^"]+)" title="Electing the first leader \(interactive\)" width="100%" height="480" style="width:100%;height:480px;border:0" loading="lazy"/],
-    ['Slide of reveal.js', /^<iframe data-src="([^"]+)" title="/],
-    ['Notebook cell (HTML)', /^%%html\n<iframe src="([^"]+)" title="/],
-    ['Frame in Docusaurus (MDX)', /^<iframe src="([^"]+)" title="[^"]+" width="100%" height="480" style=\{\{width: '100%', height: 480, border: 0\}\}/],
-    ['Address of a frame, for Notion and others', /^(http.+)$/],
+    ['Embed in a page or a course (HTML)', /^<iframe src="([^"]+)" title="Electing the first leader \(interactive\)" width="100%" height="480" style="width:100%;height:480px;border:0" loading="lazy"/],
+    ['Embed in reveal.js', /^<iframe data-src="([^"]+)" title="/],
+    ['Embed in a notebook (HTML)', /^%%html\n<iframe src="([^"]+)" title="/],
+    ['Embed in Docusaurus (MDX)', /^<iframe src="([^"]+)" title="[^"]+" width="100%" height="480" style=\{\{width: '100%', height: 480, border: 0\}\}/],
+    ['Embed by address, for Notion and others', /^(http.+)$/],
     ['Link in Markdown', /^\[Electing the first leader\]\((.+)\)$/],
     ['Link, for a message', /^(http.+)$/],
   ]) {
@@ -83,7 +83,7 @@ test('every snippet opens, in the frame that it describes', async (fixture) => {
     const framed = !kind.startsWith('Link');
     // By default, frames begin at the start.
     const now = app().getByRole('radio', { name: 'from this moment' });
-    if (framed && kind.startsWith('Frame, ')) {
+    if (framed && kind.startsWith('Embed in a page')) {
       assert.equal(await now.isChecked(), false);
       await now.check();
     }
@@ -96,7 +96,7 @@ test('every snippet opens, in the frame that it describes', async (fixture) => {
     const url = text.match(tell)?.[1].replaceAll('&amp;', '&');
     assert.ok(url, text);
     await other.page.goto('about:blank');
-    if (kind.startsWith('Frame, ')) {
+    if (kind.startsWith('Embed in a page')) {
       // Pasted into another page, as an author does.
       await other.page.goto(`${server.origin}${FRAME_PATH}?src=about:blank&sandbox=allow-scripts`);
       await other.page.evaluate((html) => { document.body.innerHTML = html; }, text);
@@ -252,7 +252,7 @@ test('an author sees the frame before copying it', async (fixture) => {
   const { app, open } = fixture;
   await open({ hash: '#/g/raft-first-election&t=0.5s' });
   await button(app, 'Share').click();
-  await app().getByLabel('What to copy').selectOption('Frame, for a page or a course (HTML)');
+  await app().getByLabel('Link or embed').selectOption('Embed in a page or a course (HTML)');
   await app().getByLabel('Picture before it plays').selectOption('this moment');
   await app().getByLabel('Action button').fill('Crash the leader: crash leader');
   await app().getByLabel('Size').selectOption('phone');
@@ -266,7 +266,7 @@ test('an author sees the frame before copying it', async (fixture) => {
   await app().getByLabel('Readers').selectOption('only watch');
   await preview.getByRole('button', { name: 'Crash the leader' }).waitFor({ state: 'detached' });
   assert.match(await shared(app), /&amp;edit=0&amp;poster=500ms#/);
-  await app().getByLabel('What to copy').selectOption('Code block, for pages with embed.js');
+  await app().getByLabel('Link or embed').selectOption('Embed as a code block, with embed.js');
   assert.match(await shared(app), /^```interleave\ninterleave 1\n[\s\S]+\n```$/);
 });
 
@@ -275,10 +275,48 @@ test('a frame can stay with a version that the host keeps', async ({ app, open }
   // `cargo xtask release` marks the document like this.
   await app().locator('html').evaluate((root) => { root.dataset.release = 'v/1.2.0/'; });
   await button(app, 'Share').click();
-  await app().getByLabel('What to copy').selectOption('Address of a frame, for Notion and others');
+  await app().getByLabel('Link or embed').selectOption('Embed by address, for Notion and others');
   const newest = await shared(app);
   await app().getByLabel('Version').selectOption('this one, which never changes');
   assert.equal(await shared(app), newest.replace('/?', '/v/1.2.0/?'));
-  await app().getByLabel('What to copy').selectOption('Link, for a message');
+  await app().getByLabel('Link or embed').selectOption('Link, for a message');
   assert.ok(!(await shared(app)).includes('/v/'), 'a message leads to the newest version');
+});
+
+test('a link to this computer gets a warning, and takes a public address', async ({ open, page, server }) => {
+  await open({ hash: '#/g/ping-first' });
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const [field, warning] = [page.getByLabel('Public address of the site'), page.locator('.address [role=status]')];
+  await warning.getByText('this computer').waitFor();
+  await field.fill('my site');
+  await warning.getByText('not used').waitFor();
+  await field.fill('uni.example/lab');
+  await warning.waitFor({ state: 'hidden' });
+  assert.match(await page.locator('#share-link').inputValue(), /^https:\/\/uni.example\/lab\/#\/g\/ping-first/);
+
+  await page.getByLabel('Link or embed').selectOption('Embed in a page or a course (HTML)');
+  await page.locator('#preview').click();
+  assert.ok((await page.locator('.preview iframe').getAttribute('src')).startsWith(`${server.root}?embed=1#`));
+
+  await open({ hash: '#/write' });
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  assert.match(await page.locator('#lesson-link').inputValue(), /^https:\/\/uni.example\/lab\/#\/l\//);
+});
+
+test('the run is saved as an animation, which opens it again', async ({ open, page }) => {
+  await open({ hash: `#/text/${encodeURIComponent('interleave 1\ntitle "Moving"\nping nodes=2\nuntil 150ms\n')}` });
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const [file] = await Promise.all([page.waitForEvent('download'), page.locator('#save-gif').click()]);
+  const buffer = Buffer.concat(await (await file.createReadStream()).toArray());
+  const frames = await page.evaluate(async (bytes) => {
+    const decoder = new ImageDecoder({ type: 'image/gif', data: Uint8Array.from(bytes) });
+    await decoder.tracks.ready;
+    return decoder.tracks.selectedTrack.frameCount;
+  }, [...buffer]);
+  assert.ok(frames > 10, `${frames} frames`);
+
+  await open({ hash: '#/g/raft-first-election' });
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.setInputFiles('#open-file', { name: file.suggestedFilename(), mimeType: 'image/gif', buffer });
+  await page.waitForFunction(() => document.title.startsWith('Moving'));
 });

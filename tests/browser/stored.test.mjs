@@ -128,8 +128,8 @@ test('a lesson of e288a2b7 opens for a reader, and can be shared again', async (
   await eventually(async () => assert.match(await page.locator('#lesson-markdown').inputValue(), /Three people chat/));
   await page.locator('.write-problems[data-current=true]').waitFor();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.locator('#lesson-link, .write-share .faults').waitFor();
-  assert.deepEqual(await page.locator('.write-share .faults').allTextContents(), []);
+  await page.locator('#lesson-link, .write-share > .faults').waitFor();
+  assert.deepEqual(await page.locator('.write-share > .faults').allTextContents(), []);
   assert.match(await page.locator('#lesson-link').inputValue(), /#\/l\/1\./);
 });
 

@@ -166,8 +166,8 @@ test('results outlast a reload, and their link shows them', FAST, async (fixture
   await lecturer.open({ hash: new URL(link).hash.slice(0, -20) });
   await summary.getByText('the link is cut off').waitFor();
 
-  page.once('dialog', (dialog) => dialog.accept());
   await press(page, 'Delete my results');
+  await page.getByRole('dialog').getByText('Delete my results').click();
   await reload(page);
   assert.equal((await lastProgress(page)).answered, 0);
 });

@@ -153,7 +153,7 @@ test('a run is exported as JSON lines, a diagram and a log that can be imported'
 
   const [logName, log] = await save('Log for ShiViz');
   assert.equal(logName, 'electing-the-first-leader.log');
-  await app().getByLabel('What to copy').selectOption('Sequence diagram in Markdown (Mermaid)');
+  await app().getByLabel('Link or embed').selectOption('Sequence diagram in Markdown (Mermaid)');
   const diagram = await app().getByLabel('The text to copy').inputValue();
   assert.match(diagram, /^```mermaid\nsequenceDiagram\n[\s\S]*->>[\s\S]*```$/);
   await page.keyboard.press('Escape');

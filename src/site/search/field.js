@@ -56,6 +56,10 @@ function onKey(event) {
   if (by && !panel.hidden) {
     event.preventDefault();
     stops[stops.findIndex((stop) => stop === event.target) + by]?.focus();
+  } else if (event.key === 'Enter' && event.target === field && !event.isComposing) {
+    // A sandbox without `allow-forms` sends no `submit`.
+    event.preventDefault();
+    show().then(() => list.querySelector('a')?.click());
   } else if (event.key === 'Escape') {
     field.focus();
     panel.hidden = true;
@@ -65,7 +69,6 @@ function onKey(event) {
 field.addEventListener('input', show);
 field.addEventListener('click', show);
 form.addEventListener('keydown', onKey);
-form.addEventListener('submit', () => show().then(() => list.querySelector('a')?.click()));
 for (const type of ['pointerdown', 'focusin']) {
   document.addEventListener(type, ({ target }) => {
     if (target instanceof Node && !form.contains(target)) panel.hidden = true;

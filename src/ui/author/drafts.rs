@@ -39,7 +39,7 @@ impl Draft {
 
     /// Begins a course or a lesson with its template.
     pub fn blank(is_course: bool) -> Draft {
-        Draft::new(if is_course { course::TEMPLATE } else { own::TEMPLATE })
+        if is_course { Draft::new(&course::edition::template()) } else { Draft::new(own::TEMPLATE) }
     }
 
     /// The same draft with another text.

@@ -6,11 +6,11 @@ use yew::prelude::*;
 
 use super::files::unpack;
 use super::{Show, ShowCourse, mount, set_title, site_lessons};
-use crate::lesson::course::{self, Course, is_course};
+use crate::lesson::course::{self, Course, Texts, is_course};
 use crate::lesson::export::{SOURCE_ID, Source};
 use crate::lesson::read::{Reading, needs_library};
 use crate::lesson::review::Problem;
-use crate::lesson::{FullLesson, own};
+use crate::lesson::{FullLesson, editions, own};
 use crate::scenario::{library, parse_full};
 use crate::ui::hooks::browser;
 use crate::ui::state::store::loading;
@@ -70,7 +70,7 @@ pub async fn prepare_course(text: &str) -> Result<Course, Problem> {
 pub async fn read_course(text: &str) -> course::Reading {
     let texts = site_lessons().await.map_err(|why| Problem::error(1, why));
     let mut reading = match load_library_for(text).await.and(texts) {
-        Ok(texts) => course::Reading::of(text, texts),
+        Ok(texts) => read_with_editions(text, texts).await,
         Err(error) => return course::Reading::refused(error),
     };
     let (course, mut errors) = (&mut reading.course, Vec::new());
@@ -85,6 +85,15 @@ pub async fn read_course(text: &str) -> course::Reading {
     }
     reading.is_refused |= !errors.is_empty();
     course.advice = course.with_advice(errors);
+    reading
+}
+
+/// Loads the earlier lessons only for a course that turns out to keep some.
+async fn read_with_editions(text: &str, texts: Texts) -> course::Reading {
+    let reading = course::Reading::of(text, texts);
+    if reading.is_refused && reading.course.edition.update.is_some() && editions::load().await {
+        return course::Reading::of(text, texts);
+    }
     reading
 }
 
@@ -132,8 +141,8 @@ fn not_loaded(line: usize, what: &str) -> Problem {
 pub fn mark_as_foreign(what: &str) {
     if let (Some(root), None) = (browser::element("root"), browser::element("foreign")) {
         let mark = format!(
-            "<aside id=\"foreign\" aria-label=\"Origin\"><b>Not an Interleave {what}.</b> \
-             Someone else wrote it, and we have not checked it.</aside>"
+            "<aside id=\"foreign\" aria-label=\"Origin\">\
+             An independent {what}, not checked by Interleave.</aside>"
         );
         let _ = root.insert_adjacent_html("beforebegin", &mark);
     }

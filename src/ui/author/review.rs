@@ -1,22 +1,18 @@
 //! Reviews the author's text while it is typed.
 
 use std::cell::Cell;
-use std::pin::pin;
 use std::rc::Rc;
-use std::task::Poll;
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::reader::{read, read_course};
-use crate::check::turns::turn;
 use crate::lesson::FullLesson;
 use crate::lesson::course::{self, Course};
 use crate::lesson::read::Reading;
 use crate::lesson::review::Problem;
-use crate::player::seek::Slice;
-use crate::ui::hooks::browser;
+use crate::ui::hooks::turns::in_turns;
 
 /// A review begins when typing has paused for this many milliseconds.
 const PAUSE_MS: u32 = 300;
@@ -126,21 +122,4 @@ async fn review_course(
     }
     let problems = course.with_advice(problems);
     Some(Review { text, lesson: None, course: (!is_refused).then(|| Rc::new(course)), problems })
-}
-
-/// Lets the page react before each slice of some work. `None` once the text is outdated.
-async fn in_turns<T>(work: impl Future<Output = T>, is_outdated: &Cell<bool>) -> Option<T> {
-    let mut work = pin!(work);
-    loop {
-        browser::pause().await;
-        if is_outdated.get() {
-            return None;
-        }
-        let slice = Slice::begin(browser::now_ms);
-        while !slice.over() {
-            if let Poll::Ready(result) = turn(work.as_mut()) {
-                return Some(result);
-            }
-        }
-    }
 }

@@ -15,6 +15,7 @@ use crate::player::frame::{Frame, LESSON_HEIGHT};
 use crate::scenario::link::MAX_LINK;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::files::file_name;
+use crate::ui::components::public_address::use_site;
 use crate::ui::hooks::browser;
 
 /// The start of a link to a lesson of the site.
@@ -157,18 +158,19 @@ pub(super) struct LinksProps {
 #[component]
 pub(super) fn Links(props: &LinksProps) -> Html {
     let LinksProps { fragment, title, what } = props;
+    let (base, site_field) = use_site();
     let fragment = match fragment {
         Ok(fragment) => fragment,
         Err(why) => return html! { <p class="faults">{format!("There is no link: {why}.")}</p> },
     };
 
-    let base = browser::base();
     let (link, address) = (format!("{base}{fragment}"), format!("{base}?embed=1{fragment}"));
     let frame = Frame { address: &address, title, height: LESSON_HEIGHT, is_lazy: false };
     html! {
         <>
             <h2>{"As a link"}</h2>
             <Copy id={format!("{what}-link")} label="Copy the link" text={link.clone()} />
+            {site_field}
             if !fragment.starts_with(SITE_LESSON) {
                 <p class="doc">
                     {format!(
@@ -179,8 +181,8 @@ pub(super) fn Links(props: &LinksProps) -> Html {
                     )}
                 </p>
             }
-            <h2>{"In another page"}</h2>
-            <Copy id={format!("{what}-frame")} label="Copy the frame" text={frame.html()} />
+            <h2>{"Embed in another page"}</h2>
+            <Copy id={format!("{what}-frame")} label="Copy the embed code" text={frame.html()} />
         </>
     }
 }

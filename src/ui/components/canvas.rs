@@ -79,16 +79,27 @@ impl Canvas {
 
     /// Paints a drawing in the colours of a theme, on a canvas of its own. Returns the PNG file.
     pub fn file(drawing: &Drawing, theme: Theme, scale: f64) -> Option<Vec<u8>> {
+        let canvas = Canvas::painted(drawing, theme, scale)?;
+        let address = canvas.element.to_data_url().ok()?;
+        let file = browser::window()?.atob(address.split_once(',')?.1).ok()?;
+        // Each character stands for a byte.
+        Some(file.chars().map(|byte| byte as u8).collect())
+    }
+
+    /// The same as pixels in RGBA.
+    pub fn pixels(drawing: &Drawing, theme: Theme) -> Option<Vec<u8>> {
+        let Canvas { context, .. } = Canvas::painted(drawing, theme, 1.0)?;
+        Some(context.get_image_data(0.0, 0.0, drawing.width, drawing.height).ok()?.data().0)
+    }
+
+    fn painted(drawing: &Drawing, theme: Theme, scale: f64) -> Option<Canvas> {
         let canvas = Canvas::apart(drawing.width * scale, drawing.height * scale)?;
         let palette = Palette::of(theme);
         let _ = canvas.context.scale(scale, scale);
         let paper = Element::rect(Point::default(), drawing.width, drawing.height);
         draw(&canvas.context, &paper.fill(Colour::Paper), &palette);
         drawing.elements.iter().for_each(|element| draw(&canvas.context, element, &palette));
-        let address = canvas.element.to_data_url().ok()?;
-        let file = browser::window()?.atob(address.split_once(',')?.1).ok()?;
-        // Each character stands for a byte.
-        Some(file.chars().map(|byte| byte as u8).collect())
+        Some(canvas)
     }
 
     /// The size of the element, in CSS pixels.

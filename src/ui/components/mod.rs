@@ -13,6 +13,7 @@ pub(crate) mod loading;
 pub mod menu;
 pub mod modal;
 mod modules;
+pub mod public_address;
 pub mod source_line;
 pub mod switch;
 pub mod warnings;

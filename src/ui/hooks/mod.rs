@@ -7,4 +7,5 @@ pub mod presentation;
 pub mod sandbox;
 pub mod scroll;
 pub mod storage;
+pub mod turns;
 pub mod worker;

@@ -3,23 +3,51 @@
 //! The browser drops these without a word, and a page cannot ask what its sandbox allows. So the
 //! page tries, and then offers the text or the address to copy.
 
+use std::cell::Cell;
+
 use gloo_events::{EventListener, EventListenerOptions};
-use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, HtmlAnchorElement, HtmlDialogElement, HtmlTextAreaElement};
+use js_sys::{Function, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, Event, HtmlAnchorElement, HtmlDialogElement, HtmlTextAreaElement, Window};
 
-const NO_FILE: &str = "This frame may not be allowed to save files.";
+const NO_FILE: &str = "This page may not be allowed to save files.";
 
-/// Returns true in a sandbox without `allow-same-origin`.
-pub fn is_active() -> bool {
+/// Returns true unless every frame around the page is known to have a permission, such as
+/// `allow-downloads`. A frame in a page of another origin cannot be inspected.
+pub fn may_lack(permission: &str) -> bool {
+    let Some(mut window) = web_sys::window() else { return false };
+    if window.parent().ok().flatten().as_ref() == Some(&window) {
+        return has_inherited_sandbox(&window);
+    }
+    while let Some(parent) = window.parent().ok().flatten().filter(|parent| *parent != window) {
+        let frame = Reflect::get(&window, &"frameElement".into()).ok().filter(JsValue::is_object);
+        let Some(frame) = frame else { return true };
+        let sandbox = frame.unchecked_into::<Element>().get_attribute("sandbox");
+        if sandbox.is_some_and(|permissions| !permissions.contains(permission)) {
+            return true;
+        }
+        window = parent;
+    }
+    false
+}
+
+/// Returns true in a tab that a sandboxed frame has opened, as far as the browser tells.
+fn has_inherited_sandbox(window: &Window) -> bool {
     // A file on a disk has no origin either.
-    web_sys::window().is_some_and(|window| {
-        window.origin() == "null" && window.location().protocol().is_ok_and(|it| it != "file:")
-    })
+    if window.origin() == "null" {
+        return window.location().protocol().is_ok_and(|protocol| protocol != "file:");
+    }
+    // An empty domain is always refused, but Chromium then names the sandbox as the reason.
+    let refusal =
+        window.document().and_then(|it| Reflect::set(&it, &"domain".into(), &"".into()).err());
+    let reason =
+        refusal.and_then(|error| Reflect::get(&error, &"message".into()).ok()?.as_string());
+    reason.is_some_and(|reason| reason.contains("sandbox"))
 }
 
 /// Follows up the download of a file.
 pub fn after_download(name: &str, bytes: &[u8]) {
-    if !is_active() {
+    if !may_lack("allow-downloads") {
         return;
     }
     match std::str::from_utf8(bytes) {
@@ -34,44 +62,60 @@ pub fn after_download(name: &str, bytes: &[u8]) {
 
 /// From now on, follows up every link that downloads a file or opens a tab.
 pub fn watch_links() {
-    let Some(window) = web_sys::window().filter(|_| is_active()) else { return };
+    thread_local! {
+        static IS_WATCHING: Cell<bool> = const { Cell::new(false) };
+    }
+    let Some(window) = web_sys::window().filter(|_| !IS_WATCHING.replace(true)) else { return };
     // On the window, this runs after the handlers that bring a link's address up to date.
     let options = EventListenerOptions::enable_prevent_default();
-    EventListener::new_with_options(&window, "click", options, |event| {
+    EventListener::new_with_options(&window.clone(), "click", options, move |event| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let link = target.and_then(|target| target.closest("a[href]").ok()??.dyn_into().ok());
         if let Some(link) = link.filter(|_| !event.default_prevented()) {
-            after_link(event, &link);
+            after_link(&window, event, &link);
         }
     })
     .forget();
 }
 
-fn after_link(event: &Event, link: &HtmlAnchorElement) {
+fn after_link(window: &Window, event: &Event, link: &HtmlAnchorElement) {
     let address = link.href();
     if let Some((_, escaped)) = address.strip_prefix("data:").and_then(|it| it.split_once(',')) {
         let text = js_sys::decode_uri_component(escaped).map(String::from).unwrap_or_default();
         after_download(&link.download(), text.as_bytes());
-    } else if link.has_attribute("download") {
-        // The file has another origin than the frame, so it would open in place of the page.
+    } else if link.has_attribute("download") && may_lack("allow-downloads") {
+        // In a frame without an origin, the file would open in place of the page.
+        if window.origin() == "null" {
+            event.prevent_default();
+        }
+        offer(&format!("{NO_FILE} If none has arrived, download it from this address."), &address);
+    } else if link.target() == "_blank" && may_lack("allow-popups") {
+        // Without an origin, a script could not take away the new tab's access to this one.
+        if window.origin() == "null" {
+            let why =
+                "This page may not be allowed to open tabs. If none has opened, copy the address.";
+            return offer(why, &address);
+        }
         event.prevent_default();
-        offer("This frame cannot save that file. Download it from this address.", &address);
-    } else if link.target() == "_blank" {
-        let why =
-            "This frame may not be allowed to open tabs. If none has opened, copy the address.";
-        offer(why, &address);
+        if open_tab(window, &address).is_none() {
+            offer("This page is not allowed to open tabs. Copy the address.", &address);
+        }
     }
 }
 
-/// Asks a question, and calls `act` if the reader agrees. In a sandbox, `yes` labels that answer.
+/// Unlike a link, a script learns whether its tab has opened.
+fn open_tab(window: &Window, address: &str) -> Option<()> {
+    let open: Function = Reflect::get(window, &"open".into()).ok()?.dyn_into().ok()?;
+    let tab = open.call1(window, &address.into()).ok().filter(JsValue::is_truthy)?;
+    let _ = Reflect::set(&tab, &"opener".into(), &JsValue::NULL);
+    Some(())
+}
+
+/// Asks a question, and calls `act` if the reader presses the button with the label `yes`.
 pub fn confirm(question: &str, yes: &str, act: impl FnOnce() + 'static) {
     const BUTTON: &str = "<button type=\"button\" class=\"small\"></button>";
 
-    if !is_active() {
-        if web_sys::window().is_some_and(|it| it.confirm_with_message(question) == Ok(true)) {
-            act();
-        }
-    } else if let Some((dialog, button)) = ask(question, BUTTON) {
+    if let Some((dialog, button)) = ask(question, BUTTON) {
         button.set_text_content(Some(yes));
         EventListener::once(&button, "click", move |_| {
             dialog.close();

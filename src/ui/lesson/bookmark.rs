@@ -10,6 +10,7 @@ use super::platform::Platform;
 use crate::lesson::FullLesson;
 use crate::lesson::progress::Progress;
 use crate::lesson::results::Results;
+use crate::lesson::saved::Saved;
 use crate::ui::hooks::{browser, storage};
 
 /// The kind of entry that holds the step, or [`DONE`].
@@ -42,6 +43,7 @@ pub fn cover(lessons: &[Rc<FullLesson>]) {
             }
         }
     }
+    platform.doubt_results();
     PLATFORM.set(Some(platform));
 }
 
@@ -74,7 +76,33 @@ pub fn address_step(progress: &Progress) {
         history.replace_state_with_url(&history.state().unwrap_or_default(), "", Some(&address));
 }
 
-/// Returns the results of earlier visits, carried over to this version of the lesson.
+/// Returns true if this program has not judged the results of earlier visits in this version of a lesson.
+pub fn needs_replay(lesson: &FullLesson) -> bool {
+    let in_browser = || saved(&lesson.id).is_some_and(|saved| saved.needs_replay(lesson));
+    on_platform(|it| it.needs_replay(&lesson.id)).unwrap_or_else(in_browser)
+}
+
+/// Judges them in turns. The lesson's engines must be loaded.
+pub async fn replay(lesson: &FullLesson) {
+    if let Some(mut state) = on_platform(|it| it.lesson(&lesson.id).cloned()).flatten() {
+        state.replay().await;
+        on_platform(|it| it.take_replayed(state));
+    } else if let Some(mut saved) = saved(&lesson.id) {
+        saved.replay(lesson).await;
+        write(RESULTS, &lesson.id, &saved.to_json());
+    }
+}
+
+/// The steps whose results that replay has not confirmed. A platform has a notice of its own.
+pub fn reopened(lesson: &FullLesson) -> Vec<usize> {
+    let saved = saved(&lesson.id).filter(|_| !is_on_platform());
+    lesson
+        .tasks()
+        .filter(|step| saved.as_ref().is_some_and(|it| it.reopened().contains(step)))
+        .collect()
+}
+
+/// Returns the results of earlier visits.
 pub fn results(lesson: &FullLesson) -> Results {
     let kept = on_platform(|it| {
         Some(Results { name: it.name().to_string(), ..it.lesson(&lesson.id)?.results.clone() })
@@ -117,8 +145,10 @@ pub fn save_results(progress: &Progress, before: &Results) {
         }
         save_on_platform(progress);
     } else {
-        let json = serde_json::to_string(progress.results()).unwrap_or_default();
-        write(RESULTS, &progress.lesson().id, &json);
+        let lesson = progress.lesson();
+        let mut saved = saved(&lesson.id).unwrap_or_default();
+        saved.set(lesson, progress.results().clone());
+        write(RESULTS, &lesson.id, &saved.to_json());
     }
 }
 
@@ -136,8 +166,11 @@ fn stored_step(owner: &str) -> Option<usize> {
 }
 
 fn stored_results(owner: &str, lesson: &FullLesson) -> Option<Results> {
-    let results: Results = serde_json::from_str(&read(RESULTS, owner)?).ok()?;
-    Some(results.carried_over(lesson))
+    Some(saved(owner)?.results(lesson))
+}
+
+fn saved(owner: &str) -> Option<Saved> {
+    Saved::from_json(&read(RESULTS, owner)?)
 }
 
 fn remove(owner: &str) {

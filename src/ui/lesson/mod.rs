@@ -7,6 +7,7 @@ mod hand_in;
 pub mod summary;
 pub mod loading;
 mod platform;
+mod replayed;
 mod speech;
 mod task;
 mod visit;
@@ -18,6 +19,7 @@ use yew::prelude::*;
 use yew::virtual_dom::AttrValue;
 
 use self::hand_in::HandIn;
+use self::replayed::use_replay;
 use self::speech::{fill, label, say};
 use self::visit::Visit;
 use self::way::{Place, WAY, Way};
@@ -36,7 +38,7 @@ pub fn of_document() -> Option<FullLesson> {
 }
 
 /// Properties of [`LessonPane`].
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub struct LessonPaneProps {
     /// The lesson. If its id is empty, it is a draft: nothing is stored, and the focus stays.
     pub lesson: Rc<FullLesson>,
@@ -54,6 +56,19 @@ pub struct LessonPaneProps {
 /// The text of the present step with its task, and the lesson's navigation.
 #[component]
 pub fn LessonPane(props: &LessonPaneProps) -> Html {
+    let lesson = &props.lesson;
+    // In a SCORM package, a lesson is one attempt. A course has made all its lessons one.
+    use_memo((), |()| {
+        WAY.with_borrow(Option::is_none).then(|| bookmark::cover(std::slice::from_ref(lesson)))
+    });
+    match use_replay(std::slice::from_ref(lesson), &lesson.language) {
+        Some(status) => html! { <section class="lesson">{status}</section> },
+        None => html! { <Pane ..props.clone() /> },
+    }
+}
+
+#[component]
+fn Pane(props: &LessonPaneProps) -> Html {
     let visit = use_visit(props);
     use_attention(&visit);
     let editor = code::use_editor(&visit);
@@ -62,6 +77,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
     let (lesson, step, place) = (progress.full_lesson(), progress.step(), progress.place());
     let (language, way) = (&lesson.language, WAY.with_borrow(Clone::clone));
     let go = |step: usize| visit.on(move |visit| visit.go(step));
+    let reopened = use_memo(progress.results().answered(), |_| bookmark::reopened(lesson));
     let count = lesson.steps.len().to_string();
     let text = html! { <div class="lesson-body">{raw(&step.html)}</div> };
     let (awaits_play, state) = (visit.awaits_play(), progress.task());
@@ -95,6 +111,17 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
             <div id="lesson-step" tabindex="-1">
                 if place == 0 && !lesson.author.is_empty() {
                     <p class="lesson-author">{fill(language, words::BY, &[&lesson.author])}</p>
+                }
+                if !reopened.is_empty() {
+                    <p id="reopened" class="remark" role="note">
+                        {say(language, words::REOPENED)}
+                        for &other in reopened.iter() {
+                            {" "}
+                            <button type="button" class="link" onclick={go(other)}>
+                                {language.fill(words::QUOTED, &[&lesson.steps[other].title])}
+                            </button>
+                        }
+                    </p>
                 }
                 <h2>{language.with_ids_isolated(&step.title)}</h2>
                 // After an answer the run moves on, and the text describes an earlier picture.
@@ -171,6 +198,7 @@ fn hand_in_form(visit: &Rc<Visit>) -> Html {
     let onname = move |name| signer.change(|progress| progress.sign(name));
     let onclear = move |()| {
         clearer.change(Progress::clear);
+        bookmark::clear(clearer.progress().full_lesson());
         clearer.go(0);
     };
     html! {
@@ -185,10 +213,6 @@ fn hand_in_form(visit: &Rc<Visit>) -> Html {
 fn use_visit(props: &LessonPaneProps) -> Rc<Visit> {
     let LessonPaneProps { lesson, step, view, selection, onoutcome } = props;
     let (store, redraw) = (use_store(), use_force_update());
-    // In a SCORM package, a lesson is one attempt. A course has made all its lessons one.
-    use_memo((), |()| {
-        WAY.with_borrow(Option::is_none).then(|| bookmark::cover(std::slice::from_ref(lesson)))
-    });
     // A lesson that is being edited stays at its step.
     let place = use_mut_ref(|| bookmark::step(&lesson.id));
     let visit = use_memo((lesson.clone(), *step), |(lesson, step)| {

@@ -26,6 +26,8 @@ pub struct Platform {
     /// What was lost before this visit.
     loss: Option<Word>,
     language: Language,
+    /// The ids of the lessons whose saved results await their replay.
+    doubted: Vec<String>,
 }
 
 /// The `AttemptReport` of `scorm.js`.
@@ -52,7 +54,7 @@ impl Platform {
             Some((state, lost)) => (state, (lost > 0).then_some(words::TASKS_CHANGED)),
             None => (State::new(lessons), (!saved.is_empty()).then_some(words::UNREADABLE)),
         };
-        let platform = Platform { connection, state, loss, language };
+        let platform = Platform { connection, state, loss, language, doubted: Vec::new() };
         // What could not be resumed stays on the platform until the student goes on.
         if loss.is_some() {
             show_notice(&platform.language, loss);
@@ -75,6 +77,29 @@ impl Platform {
     /// How far the student is in a lesson.
     pub fn lesson(&self, id: &str) -> Option<&LessonState> {
         self.state.lessons.iter().find(|it| it.lesson.id == id)
+    }
+
+    /// Asks for a replay of all results so far.
+    pub fn doubt_results(&mut self) {
+        let begun = self.state.lessons.iter().filter(|it| it.results.answered() > 0);
+        self.doubted = begun.map(|it| it.lesson.id.clone()).collect();
+    }
+
+    /// Returns true until the results in a lesson are replayed.
+    pub fn needs_replay(&self, id: &str) -> bool {
+        self.doubted.iter().any(|doubted| doubted == id)
+    }
+
+    /// Takes a lesson after that replay. The platform gets it when the student goes on.
+    pub fn take_replayed(&mut self, new: LessonState) {
+        self.doubted.retain(|id| *id != new.lesson.id);
+        let old = self.state.lessons.iter_mut().find(|it| it.lesson.id == new.lesson.id);
+        let Some(old) = old else { return };
+        if new.results.answered() < old.results.answered() {
+            self.loss = Some(words::TASKS_CHANGED);
+            show_notice(&self.language, self.loss);
+        }
+        *old = new;
     }
 
     /// Stores the step and the results in a lesson. Returns false if the platform has not taken them.

@@ -53,9 +53,10 @@ pub fn GoalForm(props: &GoalFormProps) -> Html {
             entered.set(changed);
         }
     };
-    let onsubmit = {
+    // A sandbox without `allow-forms` sends no `submit`, but Enter still clicks the button.
+    let onclick = {
         let (entered, fact, onclose) = (entered.clone(), fact.clone(), onclose.clone());
-        move |event: SubmitEvent| {
+        move |event: MouseEvent| {
             event.prevent_default();
             match read(&fact, &entered) {
                 Ok(fact) => onclose.emit(Some(Goal::Load(fact))),
@@ -72,7 +73,7 @@ pub fn GoalForm(props: &GoalFormProps) -> Html {
         _ => "Share that may fail",
     };
     html! {
-        <form class="ask" {onsubmit}>
+        <form class="ask">
             if matches!(fact.metric, Metric::Percentile(_)) {
                 <label>
                     {"% of answers"}
@@ -92,7 +93,7 @@ pub fn GoalForm(props: &GoalFormProps) -> Html {
             if let Some(error) = &entered.error {
                 <p role="alert">{error}</p>
             }
-            <button type="submit" class="small primary">{"Set"}</button>
+            <button type="submit" class="small primary" {onclick}>{"Set"}</button>
             <SmallButton onclick={onclose.reform(|_| None)}>{"Cancel"}</SmallButton>
         </form>
     }

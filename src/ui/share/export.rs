@@ -8,6 +8,7 @@ use crate::sim::session::Session;
 use crate::types::Time;
 use crate::ui::components::canvas::Canvas;
 use crate::ui::components::files::file_name;
+use crate::ui::components::public_address;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::Store;
 
@@ -66,7 +67,7 @@ pub fn save_png(store: &Store) {
 /// The stage with title, time and caption, and the link to this moment.
 fn figure(store: &Store) -> (Drawing, String) {
     store.read(|run| {
-        let link = run.share(true).map(|shared| browser::laboratory() + &shared.fragment);
+        let link = run.share(true).map(|shared| public_address::site() + &shared.fragment);
         (run.figure(PICTURE), link.unwrap_or_default())
     })
 }

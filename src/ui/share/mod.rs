@@ -1,17 +1,20 @@
 //! Sharing a run: as a link, in a frame of another page, or as a file.
 
+mod animation;
 mod export;
 mod snippet;
 
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
+use self::animation::SaveAnimation;
 pub use self::snippet::Format;
 use self::snippet::{CONTROLS, KINDS, Kind, PANELS, READERS, SIZES, SPANS, THEMES, snippet};
 use super::components::button::SmallButton;
 use super::components::choice::Choice;
 use super::components::files::{OpenFile, file_name};
-use super::hooks::browser;
+use super::components::public_address::use_site;
+use super::hooks::{browser, sandbox};
 use super::state::store::{Store, View, use_store};
 use crate::formats::mermaid::Diagram;
 use crate::player::describe;
@@ -34,6 +37,9 @@ pub struct ShareProps {
 pub fn Share(props: &ShareProps) -> Html {
     let ShareProps { view, edit, format } = props;
     let store = use_store();
+    let (site, site_field) = use_site();
+    // A tab can inherit the sandbox of the frame that has opened it.
+    sandbox::watch_links();
     // The frame of a run with code shows that code, unless the user chooses otherwise.
     let preset = format.clone();
     use_effect_with(store.page().has_code, move |&has_code| {
@@ -78,12 +84,13 @@ pub fn Share(props: &ShareProps) -> Html {
                 },
                 Ok(shared) => html! {
                     <>
-                        <Copy link={format!("{}{release}{}", browser::laboratory(), shared.fragment)}
+                        <Copy link={format!("{site}{release}{}", shared.fragment)}
                             text={shared.text.clone()}
                             view={view.clone()} format={format.clone()} />
+                        {site_field}
                         if let Some(id) = link::library_id(&shared.fragment) {
                             <div class="actions needs-site">
-                                <a class="small" href={format!("scenarios/{id}/")} target="_blank">
+                                <a class="small" href={format!("{}scenarios/{id}/", site.trim_end_matches(|it| it != '/'))} target="_blank">
                                     {"Page of this scenario"}
                                 </a>
                                 <span class="doc">{"Chats show its link with a title and a picture."}</span>
@@ -116,10 +123,11 @@ pub fn Share(props: &ShareProps) -> Html {
                 <div class="actions">
                     <SmallButton id="save-svg" onclick={save(export::save_svg)}>{"Save as SVG"}</SmallButton>
                     <SmallButton id="save-png" onclick={save(export::save_png)}>{"Save as PNG"}</SmallButton>
+                    <SaveAnimation />
                 </div>
                 <p class="doc">
-                    {"This moment, with title and caption. The run is stored in the picture: drop the \
-                      file onto the page to open it again."}
+                    {"This moment or, in the GIF, the whole run. The run is stored in the picture: drop \
+                      the file onto the page to open it again."}
                 </p>
             </section>
             <section>
@@ -221,7 +229,7 @@ fn Copy(props: &CopyProps) -> Html {
     html! {
         <>
             <div class="ask">
-                <Choice id="share-0" label="What to copy" words={kinds.collect::<Vec<_>>()}
+                <Choice id="share-0" label="Link or embed" words={kinds.collect::<Vec<_>>()}
                     chosen={chosen.unwrap_or_default()} onchoose={change(format, |format, to| {
                         format.kind = KINDS.get(to).map_or(Kind::Link, |(kind, _)| *kind);
                     })} />
@@ -331,6 +339,8 @@ fn Preview(props: &PreviewProps) -> Html {
         move |_: MouseEvent| open.set(!*open)
     };
     let (width, height) = size;
+    // The link may lead to a public copy, and this page makes no request to another host.
+    let frame = browser::laboratory() + &frame[frame.find('?').unwrap_or(0)..];
     html! {
         <div class="preview">
             <SmallButton id="preview" onclick={toggle}>

@@ -33,14 +33,14 @@ pub enum Kind {
 /// Every kind, with its name in the menu.
 pub const KINDS: &[(Kind, &str)] = &[
     (Kind::Link, "Link, for a message"),
-    (Kind::Html, "Frame, for a page or a course (HTML)"),
-    (Kind::Address, "Address of a frame, for Notion and others"),
+    (Kind::Html, "Embed in a page or a course (HTML)"),
+    (Kind::Address, "Embed by address, for Notion and others"),
     (Kind::Markdown, "Link in Markdown"),
     (Kind::Picture, "Picture in Markdown, live with embed.js"),
-    (Kind::Mdx, "Frame in Docusaurus (MDX)"),
-    (Kind::Reveal, "Slide of reveal.js"),
-    (Kind::Notebook, "Notebook cell (HTML)"),
-    (Kind::Block, "Code block, for pages with embed.js"),
+    (Kind::Mdx, "Embed in Docusaurus (MDX)"),
+    (Kind::Reveal, "Embed in reveal.js"),
+    (Kind::Notebook, "Embed in a notebook (HTML)"),
+    (Kind::Block, "Embed as a code block, with embed.js"),
     (Kind::Mermaid, "Sequence diagram in Markdown (Mermaid)"),
 ];
 /// The themes of a frame. The first one is the default and needs no parameter.

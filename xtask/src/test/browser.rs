@@ -19,7 +19,7 @@ const EXTENSION: &str = ".test.mjs";
 const JOURNEY: &str = "journey(";
 
 /// The files that check the budget and the parts of the release page, and what releases have promised.
-const RELEASE: &[&str] = &["engines", "stored", "link_revisions", "embed", "scorm"];
+const RELEASE: &[&str] = &["engines", "stored", "editions", "link_revisions", "embed", "scorm"];
 
 /// Where the development build for the journeys goes, so that it is never deployed by mistake.
 const DEVELOPMENT_PAGE: &str = "target/journeys";

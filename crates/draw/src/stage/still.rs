@@ -29,6 +29,9 @@ pub struct Still<'a> {
     staging: Staging,
     /// True for the large type of a presentation.
     pub presenting: bool,
+    /// The least number of lines for a caption, so that the stage of an animation keeps its size.
+    #[doc(hidden)]
+    pub caption_lines: usize,
 }
 
 impl<'a> Still<'a> {
@@ -48,7 +51,14 @@ impl<'a> Still<'a> {
     ) -> Still<'a> {
         let survey = |run| Needs::staged(run, &staging, until);
         let needs = [survey(session), session.beside().map(survey).unwrap_or_default()];
-        Still { title: title.to_string(), lanes, needs, staging, presenting: false }
+        Still {
+            title: title.to_string(),
+            lanes,
+            needs,
+            staging,
+            presenting: false,
+            caption_lines: 0,
+        }
     }
 
     /// Follows the directions of a scenario to the present moment of its run.
@@ -198,7 +208,8 @@ impl<'a> Still<'a> {
         let margin = 16.0;
         let size = if width < 600.0 { 14.0 } else { 16.0 };
         let lines = text::wrap_anywhere(caption, size, false, width - 2.0 * margin);
-        let foot = if lines.is_empty() { 0.0 } else { lines.len() as f64 * size * 1.35 + 20.0 };
+        let rows = lines.len().max(self.caption_lines);
+        let foot = if rows == 0 { 0.0 } else { rows as f64 * size * 1.35 + 20.0 };
         let time = text::seconds(session.now());
         let room = width - 3.0 * margin - text::width(&time, 14.0, false);
         let titles = two_lines(title, size, room);
@@ -214,7 +225,7 @@ impl<'a> Still<'a> {
         }
         let time = Element::text(Point::new(width - margin, 24.0), 14.0, time).end();
         figure.push(time.fill(Colour::Ink2));
-        if !lines.is_empty() {
+        if rows > 0 {
             let top = height - foot;
             figure.push(Element::rect(Point::new(0.0, top), width, foot).fill(Colour::Ground));
             figure.push(

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::add::Add;
 use super::row::{self, Edit, Row};
 use crate::lesson::course::outline::{Item, Kind, Outline};
-use crate::lesson::course::{AUTHOR, LANGUAGE, TITLE, Texts};
+use crate::lesson::course::{AUTHOR, LANGUAGE, TITLE, Texts, edition, id_in};
 use crate::lesson::review::Problem;
 use crate::ui::author::review::Review;
 use crate::ui::components::button::SmallButton;
@@ -140,6 +140,13 @@ pub fn Form(props: &FormProps) -> Html {
         }
     });
 
+    let onupdate = changing(&state, &oninput, |typed, number: u32| {
+        typed.outline.set(edition::KEY, &number.to_string());
+        typed.focus = Some(format!("course-{TITLE}"));
+    });
+    let course = review.course.as_deref();
+    let kept = |item: &Item| course.filter(|_| item.kind == Kind::Ours)?.kept(&id_in(&item.text));
+
     let Typed { outline, fields, removed, .. } = &*state.borrow();
     // The lines of an earlier text belong to other items.
     let problems = if review.text == *text { &review.problems[..] } else { &[] };
@@ -161,10 +168,16 @@ pub fn Form(props: &FormProps) -> Html {
                         </label>
                     }
                 </div>
+                if let Some(number) = course.and_then(|course| course.edition.update) {
+                    <p class="actions">
+                        {"The marked lessons have newer tasks. This course keeps those that you have set."}
+                        <SmallButton onclick={onupdate.reform(move |_| number)}>{"Update the tasks"}</SmallButton>
+                    </p>
+                }
                 <ol>
                     for (place, item) in outline.items.iter().enumerate() {
                         <Row item={item.clone()} {place} count={outline.items.len()} texts={*texts}
-                            problems={of(Some(place))} onedit={onedit(place)} {oncursor} />
+                            kept={kept(item)} problems={of(Some(place))} onedit={onedit(place)} {oncursor} />
                     }
                 </ol>
                 if let Some((_, item)) = removed {

@@ -10,19 +10,21 @@ use web_sys::Window;
 use yew::prelude::*;
 
 use crate::lesson::FullLesson;
-use crate::lesson::course::Course;
+use crate::lesson::course::{Course, link};
 use crate::lesson::handout::{self, Edition};
 use crate::on_demand::{Part, part};
+use crate::player::site_address;
 use crate::ui::author::review::Review;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::files::file_name;
+use crate::ui::components::public_address::use_site;
 use crate::ui::hooks::{browser, sandbox};
 use crate::ui::state::store::loading;
 
-type Write = fn(&FullLesson, usize, Edition) -> Result<String, String>;
+type Write = fn(&FullLesson, usize, Edition, &str) -> Result<String, String>;
 
 /// It draws every kind of picture, which readers of a lesson need not load.
-static WRITE: Part<Write> = part!(handout, Write, handout::lesson);
+static WRITE: Part<Write> = part!(handout, Write, handout::lesson_at);
 
 /// Properties of [`Handout`].
 #[derive(Properties, PartialEq)]
@@ -40,7 +42,16 @@ pub fn Handout(props: &HandoutProps) -> Html {
     let is_current = review.text == *text;
     let course = review.course.clone().filter(|_| is_current && review.errors() == 0);
     let edition = use_state(|| Edition::Tasks);
-    let page = use_page(course.clone(), *edition);
+    let (site, site_field) = use_site();
+    let home = use_state(String::new);
+    let places = course.as_deref().map(|course| addresses(course, text, &site, home.trim()));
+    let page = use_page(course.clone(), *edition, places.unwrap_or_default());
+    let needs_home =
+        course.as_ref().is_some_and(|it| (0..it.lessons.len()).any(|at| !has_page(it, at)));
+    let onhome = {
+        let home = home.setter();
+        move |event: InputEvent| home.set(browser::event_value(&event))
+    };
     let frame = use_node_ref();
 
     let has_solutions = *edition == Edition::Solutions;
@@ -72,12 +83,22 @@ pub fn Handout(props: &HandoutProps) -> Html {
                 <label class="check">
                     <input type="checkbox" checked={has_solutions} {onchange} />{"With solutions"}
                 </label>
-                if !sandbox::is_active() {
+                if !sandbox::may_lack("allow-modals") {
                     <SmallButton primary={true} disabled={!is_ready} onclick={print}>{"Print…"}</SmallButton>
                 }
                 <SmallButton disabled={!is_ready} onclick={save}>{"Save as HTML"}</SmallButton>
                 <span class="doc" role="status">{status}</span>
             </div>
+            {site_field}
+            if needs_home {
+                <div class="ask address">
+                    <label>
+                        {"Your page with the link to this course, which is too long to print"}
+                        <input type="text" inputmode="url" placeholder="https://example.org/my-course"
+                            autocapitalize="off" spellcheck="false" value={(*home).clone()} oninput={onhome} />
+                    </label>
+                </div>
+            }
             if let (true, Ok(page)) = (is_ready, &page) {
                 <iframe id="handout" ref={frame} title="The handout" srcdoc={page.clone()} />
             }
@@ -85,21 +106,46 @@ pub fn Handout(props: &HandoutProps) -> Html {
     }
 }
 
+/// Returns true if the site shows a lesson with the tasks that it has in a course.
+fn has_page(course: &Course, lesson: usize) -> bool {
+    !course.is_own(lesson) && course.kept(&course.lessons[lesson].id).is_none()
+}
+
+/// The address of each lesson: its page, or else the lecturer's `home`, or else the link of the course.
+fn addresses(course: &Course, text: &str, site: &str, home: &str) -> Vec<String> {
+    let scheme = if home.contains("://") { "" } else { "https://" };
+    let home = site_address::read(home).ok().map(|_| format!("{scheme}{home}"));
+    let (site, fragment) = (site.trim_end_matches("index.html"), link::encode(text).ok());
+    let address = |index: usize| {
+        // The laboratory as one file has no pages.
+        if has_page(course, index) && site.ends_with('/') {
+            return Some(format!("{site}lessons/{}/", course.lessons[index].id));
+        }
+        home.clone().or_else(|| Some(format!("{site}?lesson={}{}", index + 1, fragment.as_ref()?)))
+    };
+    (0..course.lessons.len()).map(|index| address(index).unwrap_or_default()).collect()
+}
+
 /// Returns the handout, or else what is being done for it, or why there is none.
 #[hook]
-fn use_page(course: Option<Rc<Course>>, edition: Edition) -> Result<AttrValue, String> {
+fn use_page(
+    course: Option<Rc<Course>>,
+    edition: Edition,
+    addresses: Vec<String>,
+) -> Result<AttrValue, String> {
     let page = use_state(|| Err(String::new()));
     let setter = page.setter();
-    use_effect_with((course, edition), move |(course, edition)| {
+    use_effect_with((course, edition, addresses), move |(course, edition, addresses)| {
         let is_outdated = Rc::new(Cell::new(false));
         if let Some(course) = course.clone() {
-            let (edition, is_outdated) = (*edition, is_outdated.clone());
+            let (edition, addresses, is_outdated) =
+                (*edition, addresses.clone(), is_outdated.clone());
             spawn_local(async move {
                 let mut lessons = Vec::new();
                 for (index, lesson) in course.lessons.iter().enumerate() {
                     let count = course.lessons.len();
                     setter.set(Err(format!("Drawing lesson {} of {count}…", index + 1)));
-                    match write(lesson, index, edition).await {
+                    match write(lesson, index, edition, &addresses[index]).await {
                         _ if is_outdated.get() => return,
                         Ok(part) => lessons.push(part),
                         Err(why) => {
@@ -116,7 +162,12 @@ fn use_page(course: Option<Rc<Course>>, edition: Edition) -> Result<AttrValue, S
     (*page).clone()
 }
 
-async fn write(lesson: &FullLesson, index: usize, edition: Edition) -> Result<String, String> {
+async fn write(
+    lesson: &FullLesson,
+    index: usize,
+    edition: Edition,
+    address: &str,
+) -> Result<String, String> {
     // The page shows the progress.
     browser::pause().await;
     let mut is_loaded = WRITE.load().await;
@@ -124,5 +175,7 @@ async fn write(lesson: &FullLesson, index: usize, edition: Edition) -> Result<St
         is_loaded = is_loaded && loading::load_for_text(&step.scenario).await;
     }
     let write = WRITE.get().filter(|_| is_loaded);
-    write.ok_or("a part of the program did not load; load the page again")?(lesson, index, edition)
+    write.ok_or("a part of the program did not load; load the page again")?(
+        lesson, index, edition, address,
+    )
 }

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::lesson::course::outline::{Item, Kind};
 use crate::lesson::course::{Texts, id_in};
+use crate::lesson::editions::Kept;
 use crate::lesson::review::Problem;
 use crate::ui::author::drafts::title_of;
 use crate::ui::author::text_area::{cursor_line, select_line};
@@ -32,6 +33,8 @@ pub struct RowProps {
     pub count: usize,
     /// The lessons of the site.
     pub texts: Texts,
+    /// The version of our lesson that the course keeps, if the site has a newer one.
+    pub kept: Option<&'static Kept>,
     /// The problems in its lines.
     pub problems: Vec<Problem>,
     /// Called with a change.
@@ -67,7 +70,7 @@ fn original(item: &Item, texts: Texts) -> Option<&'static str> {
 /// The row.
 #[component]
 pub fn Row(props: &RowProps) -> Html {
-    let RowProps { item, place, count, texts, onedit, oncursor, .. } = props;
+    let RowProps { item, place, count, texts, kept, onedit, oncursor, .. } = props;
     let (name, field, first) = (name(item, texts), id(*place, "field"), item.line);
     let oninput = onedit.reform(|event: InputEvent| Edit::Text(browser::event_value(&event)));
     let onfocus = oncursor.reform(move |_| first);
@@ -86,9 +89,12 @@ pub fn Row(props: &RowProps) -> Html {
             <p>
                 <button type="button" class="link" title="Show it in the preview"
                     onclick={oncursor.reform(move |_| first)}>{name.clone()}</button>
+                if kept.is_some() {
+                    <span class="aside">{"Has newer tasks"}</span>
+                }
                 if let Some(text) = original(item, texts) {
                     <button type="button" class="link aside" aria-label={format!("Edit a copy of {name}")}
-                        onclick={onedit.reform(|_| Edit::Replace(Item::new(Kind::Own, text)))}>
+                        onclick={let kept = *kept; onedit.reform(move |_| copy(text, kept))}>
                         {"Edit a copy"}
                     </button>
                 }
@@ -131,6 +137,12 @@ pub fn Row(props: &RowProps) -> Html {
             {problems(&props.problems, matches!(item.kind, Kind::Own | Kind::Words).then_some((&field, first)))}
         </li>
     }
+}
+
+/// Makes one of our lessons an own one, in the version that the course has.
+fn copy(today: &str, kept: Option<&Kept>) -> Edit {
+    let earlier = kept.and_then(|kept| kept.text().ok());
+    Edit::Replace(Item::new(Kind::Own, earlier.as_deref().unwrap_or(today)))
 }
 
 /// Lists problems. Given the id of a field and its first line, each leads to its own line there.

@@ -42,11 +42,16 @@ impl Assignment {
             let course = prepare_course(&text).await.map_err(|problem| problem.to_string())?;
             (course.title, course.lessons)
         } else {
-            let lesson = prepare(&text).await.map_err(|problem| problem.to_string())?;
+            let mut lesson = prepare(&text).await.map_err(|problem| problem.to_string())?;
+            // By its id, one of ours finds its earlier versions.
+            let ours = site_lessons().await.unwrap_or_default();
+            if let Some((id, _)) = ours.iter().find(|(_, known)| *known == text) {
+                lesson.lesson.id = id.to_string();
+            }
             (lesson.title.clone(), vec![Rc::new(lesson)])
         };
-        for step in lessons.iter().flat_map(|it| it.tasks().map(|step| &it.steps[step])) {
-            if !loading::load_for_text(&step.scenario).await {
+        for lesson in &lessons {
+            if !loading::load_for_tasks(lesson).await {
                 return Err("an engine did not load; try again".to_string());
             }
         }

@@ -151,7 +151,7 @@ fn Grading(props: &GradingProps) -> Html {
             </header>
             <main>
                 <p>
-                    {"Your students’ answers and moves are replayed against your copy of the lesson. \
+                    {"Your students’ answers and moves are replayed against the lesson that they saw. \
                       All of it happens in this browser: nothing is uploaded."}
                 </p>
                 <div class="inlets">
@@ -238,6 +238,9 @@ fn status(work: &Work) -> String {
         // Their scores lack points, and so would a mean.
         let advice = "grade with the text that you have set";
         return format!("{text}. A lesson is in another version in {in_part} of them; {advice}.");
+    }
+    if book.rows().iter().any(|row| row.is_graded && row.tasks() != tasks) {
+        return text + ". The students had editions with different numbers of tasks.";
     }
     if let Some(tenths) = (20 * scores.iter().sum::<usize>()).checked_div(scores.len()) {
         let tenths = tenths.div_ceil(2);

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::class::Class;
 use super::table::Table;
 use super::work::Book;
+use crate::lesson::gradebook::Columns;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::files::file_name;
 use crate::ui::hooks::browser;
@@ -28,6 +29,7 @@ pub struct ResultsProps {
 pub fn Results(props: &ResultsProps) -> Html {
     let ResultsProps { book, title } = props;
     let (lesson, only_remarks) = (use_state(|| 0), use_state(|| false));
+    let with_ids = use_state(|| false);
     let is_long = book.columns().len() > TASKS_MAX && book.lessons().len() > 1;
     let first_of = |lesson| book.columns().partition_point(|column| column.lesson < lesson);
     let columns: Range<usize> = match is_long {
@@ -37,20 +39,28 @@ pub fn Results(props: &ResultsProps) -> Html {
 
     let save = {
         let (book, name) = (book.clone(), file_name(&format!("grades {title}"), "csv"));
-        move |_| browser::save(&name, &book.csv())
+        let columns = if *with_ids { Columns::Ids } else { Columns::Standard };
+        move |_| browser::save(&name, &book.csv_with(columns))
     };
+    let unverified = Vec::from_iter(book.rows().iter().filter(|row| row.is_unverified()));
     let onlesson = {
         let lesson = lesson.setter();
         move |event: Event| lesson.set(browser::event_value(&event).parse().unwrap_or(0))
     };
-    let onfilter = {
-        let only_remarks = only_remarks.clone();
-        move |_| only_remarks.set(!*only_remarks)
+    let toggle = |state: &UseStateHandle<bool>| {
+        let state = state.clone();
+        move |_| state.set(!*state)
     };
     html! {
         <>
             <div class="actions tools">
                 <SmallButton primary={true} onclick={save}>{"Download the CSV"}</SmallButton>
+                if book.has_platform_ids() {
+                    <label class="check">
+                        <input type="checkbox" checked={*with_ids} onchange={toggle(&with_ids)} />
+                        {"With the platform’s ids"}
+                    </label>
+                }
                 if is_long {
                     <select class="small" aria-label="The lesson to show" onchange={onlesson}>
                         for (place, shown) in book.lessons().enumerate() {
@@ -61,10 +71,22 @@ pub fn Results(props: &ResultsProps) -> Html {
                     </select>
                 }
                 <label class="check">
-                    <input type="checkbox" checked={*only_remarks} onchange={onfilter} />
+                    <input type="checkbox" checked={*only_remarks} onchange={toggle(&only_remarks)} />
                     {"Only rows with a remark"}
                 </label>
             </div>
+            <p class="doc">
+                {"A result link shows that its answers work, but does not prove who found them, or at \
+                  which attempt."}
+            </p>
+            if !unverified.is_empty() {
+                <p id="unverified" class="faults">
+                    {"An engine was corrected after these students’ runs, so they keep unverified marks: "}
+                    for (place, row) in unverified.iter().enumerate() {
+                        {if place > 0 { "; " } else { "" }}<bdi>{row.student()}</bdi>
+                    }
+                </p>
+            }
             <Table book={book.clone()} columns={columns.clone()} only_remarks={*only_remarks} />
             if book.rows().iter().any(|row| row.is_graded) {
                 <Class book={book.clone()} {columns} />

@@ -49,7 +49,7 @@ pub fn Table(props: &TableProps) -> Html {
             let replayed = replayed.setter();
             cell(book, row, column, Callback::from(move |_| replayed.set(Some((place, column)))))
         });
-        let score = row.score().map(|score| format!("{score} of {}", row.marks.len()));
+        let score = row.score().map(|score| format!("{score} of {}", row.tasks()));
         html! {
             <tr>
                 <th scope="row">{student(row)}</th>
@@ -144,10 +144,9 @@ fn cell(book: &Book, row: &Row, column: usize, onclick: Callback<MouseEvent>) ->
     let (class, sign) = if *is_right { ("right", "✓ ") } else { ("wrong", "✗ ") };
     let verdict =
         html! { <><span aria-hidden="true">{sign}</span><span class="sr">{class}{" "}</span></> };
-    let choice = record.answer.and_then(|it| Some((it, &book.options(column).get(it)?.0)));
-    match (choice, &record.solution) {
+    match (book.choice(row, column), &record.solution) {
         (Some((answer, text)), _) => html! {
-            <td {class} title={text.clone()}>{verdict}{letter(answer)}</td>
+            <td {class} title={text.to_string()}>{verdict}{answer.map(letter)}</td>
         },
         (None, Some(_)) => {
             let label = format!("Replay: {}, {}", row.student(), book.task(column).title);

@@ -9,9 +9,11 @@ use yew::prelude::*;
 
 use super::assignment::Assignment;
 use super::sources::Source;
+use crate::lesson::editions;
 use crate::lesson::gradebook::Gradebook;
 use crate::lesson::inbox::{self, Delivery};
 use crate::ui::hooks::browser;
+use crate::ui::state::store::loading;
 
 /// The length of a slice in milliseconds.
 const SLICE_MS: f64 = 25.0;
@@ -91,6 +93,13 @@ async fn grade(mut book: Gradebook, sources: &[Source], mut slices: Slices) -> O
         }
     }
     while book.step() {
+        // If something does not load, the row says so.
+        if let Some(kept) = book.next_needs()
+            && editions::load().await
+            && let Ok(lesson) = kept.lesson()
+        {
+            loading::load_for_tasks(&lesson).await;
+        }
         slices.pass(Work::Grading { done: book.rows().len(), all: book.received() }).await?;
     }
     slices.show(Work::Done(Book(Rc::new(book))))

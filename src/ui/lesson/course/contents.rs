@@ -11,12 +11,13 @@ use crate::lesson::language::{Language, words};
 use crate::lesson::results::Results;
 use crate::ui::hooks::browser;
 use crate::ui::lesson::hand_in::HandIn;
+use crate::ui::lesson::replayed::use_replay;
 use crate::ui::lesson::speech::{fill, say};
 use crate::ui::lesson::way::Place;
 use crate::ui::lesson::{bookmark, raw};
 
 /// Properties of [`Contents`].
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub struct ContentsProps {
     /// The course.
     pub course: Rc<Course>,
@@ -31,6 +32,14 @@ pub struct ContentsProps {
 /// The page.
 #[component]
 pub fn Contents(props: &ContentsProps) -> Html {
+    match use_replay(&props.course.lessons, &props.course.language) {
+        Some(status) => html! { <main class="contents">{status}</main> },
+        None => html! { <List ..props.clone() /> },
+    }
+}
+
+#[component]
+fn List(props: &ContentsProps) -> Html {
     let ContentsProps { course, last, hands_in, go } = props;
     let Course { title, author, language, lessons, sections, .. } = &**course;
     let stored = || lessons.iter().map(|lesson| bookmark::results(lesson)).collect::<Vec<_>>();
@@ -123,11 +132,17 @@ fn entry(language: &Language, lesson: &FullLesson, results: &Results) -> Html {
             <bdi lang={own.tag().to_string()} dir={own.direction()}>{own.with_ids_isolated(text)}</bdi>
         }
     };
+    let quoted = |step: usize| language.fill(words::QUOTED, &[&lesson.steps[step].title]);
+    let reopened = Vec::from_iter(bookmark::reopened(lesson).into_iter().map(quoted));
     let (score, tasks) = (results.score().to_string(), results.records.len().to_string());
     html! {
         <>
             <strong>{in_own_language(&lesson.title)}</strong>
-            <small>{in_own_language(&lesson.question)}</small>
+            if reopened.is_empty() {
+                <small>{in_own_language(&lesson.question)}</small>
+            } else {
+                <small class="remark">{say(language, words::REOPENED)}{" "}{reopened.join(", ")}</small>
+            }
             <span>
                 if is_done(results) {
                     <em>{say(language, words::FINISHED)}</em>{" "}

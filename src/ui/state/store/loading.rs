@@ -9,6 +9,7 @@ use super::{Command, Store, address};
 use crate::draw::incidents::Incident;
 use crate::draw::network::Layout;
 use crate::draw::{Area, Element, groups, stage};
+use crate::lesson::Lesson;
 use crate::on_demand::{Part, part};
 use crate::player::choices::STACKS;
 use crate::player::form::FormCommand;
@@ -73,6 +74,16 @@ pub async fn load_for_text(text: &str) -> bool {
     // If they fail, the stage offers to try again.
     _ = lacks_groups(text) && load_groups().await;
     loaded
+}
+
+/// Loads the engines that judge the tasks of a lesson.
+pub async fn load_for_tasks(lesson: &Lesson) -> bool {
+    for step in lesson.tasks() {
+        if !load_for_text(&lesson.steps[step].scenario).await {
+            return false;
+        }
+    }
+    true
 }
 
 /// Loads the missing engines of a text in the background, and then calls `reparse`: errors and

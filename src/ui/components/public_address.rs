@@ -1,0 +1,47 @@
+//! A page in a file or on this computer asks for a public address, with which its links then begin.
+
+use yew::prelude::*;
+
+use crate::player::site_address::{private_place, read};
+use crate::ui::hooks::{browser, storage};
+
+/// The key of what the user has typed.
+const KEY: &str = "interleave-public-address";
+
+/// The address with which shared links begin.
+pub fn site() -> String {
+    let own = browser::laboratory();
+    let typed = private_place(&own).and_then(|_| storage::read(KEY));
+    typed.and_then(|typed| read(&typed).ok()).unwrap_or(own)
+}
+
+/// Returns that address, and the field with its warning. A public site has neither of those.
+#[hook]
+pub fn use_site() -> (String, Html) {
+    let redraw = use_force_update();
+    let site = site();
+    if private_place(&browser::laboratory()).is_none() {
+        return (site, Html::default());
+    }
+    let typed = storage::read(KEY).unwrap_or_default();
+    let warning = match (read(&typed), private_place(&site)) {
+        (Err(why), _) if !typed.trim().is_empty() => format!("This address is not used: {why}."),
+        (_, Some(place)) => format!("Links lead to {place}, so others cannot open them."),
+        (_, None) => String::new(),
+    };
+    let oninput = move |event: InputEvent| {
+        storage::write(KEY, &browser::event_value(&event));
+        redraw.force_update();
+    };
+    let field = html! {
+        <div class="ask address">
+            <label>
+                {"Public address of the site"}
+                <input type="text" inputmode="url" placeholder="https://example.org/lab/"
+                    autocapitalize="off" spellcheck="false" value={typed} {oninput} />
+            </label>
+            <p class="faults" role="status">{warning}</p>
+        </div>
+    };
+    (site, field)
+}

@@ -1,0 +1,92 @@
+// Homework across an update of the site: saved results, courses that were set, and mixed classes.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { LESSON, packed, resultLink, submissions } from './hand_ins.mjs';
+import { assert, eventually, project, test } from './support.mjs';
+
+const read = (path) => readFileSync(join(project, path), 'utf8');
+const data = (name) => join(project, 'tests/data/homework', name);
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const scores = (page, expected) => eventually(async () => assert.deepEqual(await page.locator('tbody .num').allInnerTexts(), expected));
+
+/** The link that a release has written for a lesson, and its score. */
+function released(release, id) {
+  const [, , marks, link] = read(`tests/links/results/${release}.txt`).split('\n').find((it) => it.startsWith(`${id} `)).split(' ');
+  return { link, score: `${marks.replaceAll(/[^1]/g, '').length} of ${marks.length}` };
+}
+
+async function gradeById({ open, page }, id, students) {
+  await open({ hash: '#/grade' });
+  await page.locator('#our-lessons').selectOption(id);
+  await button(page, 'Use it').click();
+  await page.setInputFiles('#hand-ins-files', submissions(students));
+}
+
+/** Serves the program with another text of the same length, as another build would have it. */
+function patchProgram(context, text, other) {
+  return context.route('**/*.wasm', async (route) => {
+    const response = await route.fetch();
+    const body = Buffer.from((await response.body()).toString('latin1').replaceAll(text, other), 'latin1');
+    await route.fulfill({ response, body });
+  });
+}
+
+test('a saved result that no longer holds opens again, and page and grade agree', async (fixture) => {
+  const { open, page, axe } = fixture;
+  await open({ hash: '#/grade' });
+  await page.evaluate((items) => Object.assign(localStorage, items), JSON.parse(readFileSync(data('released-storage.json'))));
+  for (let visit = 0; visit < 2; visit += 1) {
+    await open({ path: 'lessons/what-does-consistent-mean/', hash: '' });
+    await page.locator('#reopened button').click();
+    await page.getByRole('heading', { name: 'Causes before effects' }).waitFor();
+  }
+  assert.deepEqual(await axe(), []);
+  await page.locator('.lesson-steps button').last().click();
+  await page.getByText('Your result: 2 of 3').click();
+  await gradeById(fixture, 'what-does-consistent-mean', [['A', await page.locator('#hand-in-link').inputValue()]]);
+  await scores(page, ['2 of 3']);
+});
+
+test('a class of two releases is graded by the id', async (fixture) => {
+  const id = 'when-a-log-loses-data';
+  const links = ['1a277cc6', 'b95dad8b'].map((release) => released(release, id));
+  await gradeById(fixture, id, links.map(({ link }) => ['A', link]));
+  await scores(fixture.page, links.map(({ score }) => score));
+  await fixture.page.getByText('the student had the tasks of edition 1').waitFor();
+});
+
+test('a course keeps its edition, and its editor offers the update', async ({ open, page }) => {
+  const text = '---\ncourse: Term\nedition: 1\n---\nlesson: when-a-log-loses-data\n';
+  await open({ hash: new URL(packed('#/c/', text)).hash });
+  await page.getByText('Your result: 0 of 4').waitFor();
+
+  await open({ hash: '#/course' });
+  await page.setInputFiles('#open-file', { name: 'term.md', mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await page.getByText('Has newer tasks', { exact: true }).waitFor();
+  await button(page, 'Update the tasks').click();
+  await page.frameLocator('#lesson-preview').getByText('Your result: 0 of 5').waitFor();
+  await button(page, 'Update the tasks').waitFor({ state: 'detached' });
+});
+
+test('a mark from before a correction of the engine is kept, and listed above the table', async ({ context, open, page }) => {
+  await patchProgram(context, '["raft",2]', '["raft",1]');
+  const solution = { actions: ['at 1.3s heal'], until: 2_300_000 };
+  const claim = (revision) => resultLink({ solution, revisions: [['raft', revision]] });
+  await open({ hash: '#/grade' });
+  await page.setInputFiles('#assignment-files', { name: 'lesson.md', mimeType: 'text/plain', buffer: Buffer.from(LESSON) });
+  await page.setInputFiles('#hand-ins-files', submissions([['Released', claim(1)], ['Invented', claim(0)]]));
+  await scores(page, ['2 of 2', '1 of 2']);
+  assert.deepEqual(await page.locator('#unverified bdi').allTextContents(), ['Released_1000']);
+});
+
+test('the table says what a link does not prove, and its file can have the ids', async ({ open, page }) => {
+  await open({ hash: '#/grade' });
+  await page.setInputFiles('#assignment-files', data('course.md'));
+  await page.setInputFiles('#hand-ins-files', data('retry-and-copy.zip'));
+  await page.locator('p:has(~ .grades)', { hasText: 'does not prove who found them' }).waitFor();
+  await page.getByLabel('With the platform’s ids').check();
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download the CSV').click()]);
+  const ids = readFileSync(await file.path(), 'utf8').match(/\w+(?="$)/gm);
+  assert.deepEqual(ids, ['platform_id', '2101', '2102', '2103', '2104']);
+});
