@@ -129,9 +129,11 @@ fn the_platform_id_is_that_of_the_student() {
         let table = Table::of_input(export.replace("LINK", &result_link()));
         assert_eq!(table.column("platform_id"), ["101"], "{export}");
     }
-    for name in
-        ["Ada L_101/sub/r.txt", "l_ada101_question_77_5013_r.txt", "team_a_LATE_101_5013_r.txt"]
-    {
+    for name in [
+        "Ada L_101/Spring term_2026/r.txt",
+        "l_ada101_question_77_5013_r.txt",
+        "team_a_LATE_101_5013_r.txt",
+    ] {
         let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("ids").join(name);
         fs::create_dir_all(file.parent().expect(name)).expect(name);
         fs::write(&file, result_link()).expect(name);

@@ -199,10 +199,11 @@ fn is_online_text(path: &str) -> bool {
     name_of(path) == "onlinetext.html"
 }
 
-/// Returns true for `Ada Lovelace_101`, and false for `sheet_1` or `Week 1_2026`.
+/// Returns true for `Ada Lovelace_101`, and false for `sheet_1` or `Distributed Systems_2026`.
 fn is_person_with_id(folder: &str) -> bool {
     let (name, id) = folder.rsplit_once('_').unwrap_or_default();
-    is_number(id) && name.contains(' ') && !name.contains(char::is_numeric)
+    let is_year = id.len() == 4 && id.starts_with("20");
+    is_number(id) && !is_year && name.contains(' ') && !name.contains(char::is_numeric)
 }
 
 fn is_numbered(name: &str) -> bool {
