@@ -281,6 +281,34 @@ fn prose_and_forms_are_no_tables() {
 }
 
 #[test]
+fn a_guessed_identity_says_so_and_never_replaces_that_of_a_platform() {
+    let [wrong, right] = links();
+    let is_guess = |row: &Row| row.remark.contains("the identity is a guess");
+    for note in [
+        format!("Hi, here it is, {wrong}\nSorry, wrong one, {right}"),
+        format!("First try\t{wrong}\nSecond try\t{right}"),
+        format!("<table><tr><td>Old<td>{wrong}<tr><td>New<td>{right}</table>"),
+    ] {
+        assert_eq!(Vec::from_iter(grade("a.txt", &note).iter().map(is_guess)), [true; 2], "{note}");
+        let mailed = grade("a.eml", mail_with_file("ada@example.org", "a.txt", note.as_bytes()));
+        assert!(mailed[1].remark.contains("the mail is from ada@example.org"), "{mailed:?}");
+        for (path, student) in [
+            ("Ada L_101_assignsubmission_file_/a.txt", "Ada L_101"),
+            ("Ada L_101/onlinetext.html", "Ada L_101"),
+            ("lada_101_5001_a.txt", "lada_101"),
+        ] {
+            for rows in [grade(path, &note), grade("all.zip", zip([(path, &note)]))] {
+                check(&rows, &[(student, Ok(0)), (student, Ok(1))]);
+                assert!(!rows.iter().any(is_guess), "{rows:?}");
+            }
+        }
+    }
+    let class = format!("Ada,101,{wrong}\nBob,102,{right}");
+    check(&grade("Week one_3/a.csv", &class), &[("Ada, 101", Ok(0)), ("Bob, 102", Ok(1))]);
+    assert!(!grade("a.csv", format!("Name,ID,Link\n{class}")).iter().any(is_guess));
+}
+
+#[test]
 fn the_list_of_students_is_found_in_any_json() {
     let [wrong, right] = links();
     let student = |name: &str, link: &str| json!({ "user": name, "files": [{ "name": "a", "content": link }] });

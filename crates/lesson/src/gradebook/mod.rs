@@ -122,13 +122,16 @@ impl Gradebook {
 
     /// Takes what a student has sent. Each link in it will get a row, and so will the lack of one.
     pub fn receive(&mut self, delivery: Delivery) {
-        let Delivery { file, identity, platform_id, texts, problems, is_list } = delivery;
+        let Delivery { file, identity, platform_id, doubts, texts, mut problems, is_list } =
+            delivery;
         let found = hand_in::find(&texts);
-        let mut row = Row { file, identity, platform_id, remarks: problems, ..Row::default() };
+        let mut row = Row { file, identity, platform_id, remarks: doubts, ..Row::default() };
         if found.is_empty() {
-            let why = row.remarks.pop().unwrap_or_else(|| lack_of_link(&texts, &row).to_string());
+            let why = problems.pop().unwrap_or_else(|| lack_of_link(&texts, &row).to_string());
+            row.remarks.extend(problems);
             return self.waiting.push_back((row, Err(why)));
         }
+        row.remarks.extend(problems);
         for link in found {
             if is_list && row.identity.is_empty() {
                 self.waiting

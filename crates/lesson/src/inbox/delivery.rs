@@ -13,6 +13,8 @@ pub struct Delivery {
     pub identity: String,
     /// The sender's id on the platform; empty if the export has none.
     pub(crate) platform_id: String,
+    /// Why the identity may be wrong, one clause each.
+    pub(crate) doubts: Vec<String>,
     /// Its texts, with all encodings undone. A link may be in several, as in the two forms of a
     /// mail, and it may be shortened in one of them.
     pub texts: Vec<String>,
@@ -56,6 +58,7 @@ impl Delivery {
                 part.problems.push("there is no result link in it".to_string());
             }
             whole = whole.or_from_student(&part.identity, &part.platform_id);
+            whole.doubts.append(&mut part.doubts);
         }
         whole.extend(parts);
         whole
@@ -78,12 +81,7 @@ impl Delivery {
     /// Says that the letters of its identity outside ASCII are a guess.
     pub(super) fn guessed_from(mut self, encoding: &str) -> Self {
         if !self.identity.is_ascii() {
-            let doubt = format!("the identity is not in UTF-8, and is read as {encoding}");
-            // The last problem stands for the lack of a link.
-            if self.problems.is_empty() && !self.has_link() {
-                self.problems.push("there is no result link in this hand-in".to_string());
-            }
-            self.problems.insert(0, doubt);
+            self.doubts.push(format!("the identity is not in UTF-8, and is read as {encoding}"));
         }
         self
     }

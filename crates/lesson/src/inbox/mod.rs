@@ -188,6 +188,11 @@ fn read_mail<'a>(file: &str, mail: Mail, budget: &Budget) -> Deliveries<'a> {
     }
 
     let is_envelope = !passed_on.is_empty() && !own.has_link() && own.problems.is_empty();
-    let passed_on = passed_on.into_iter().flatten().map(move |it| it.or_from(&sender));
+    let passed_on = passed_on.into_iter().flatten().map(move |mut it| {
+        if !it.doubts.is_empty() && !sender.is_empty() {
+            it.doubts.push(format!("the mail is from {sender}"));
+        }
+        it.or_from(&sender)
+    });
     Box::new((!is_envelope).then_some(own).into_iter().chain(passed_on))
 }

@@ -2,10 +2,13 @@
 
 use super::delivery::{Deliveries, Delivery};
 use super::identity::{self, Label};
+use super::layout;
 use super::markup::Content;
 
 /// The number of rows among which the header is looked for.
 pub const SAMPLE: usize = 30;
+
+const GUESSED: &str = "the identity is a guess, as no column has a header such as Name or ID";
 
 /// A row of a table.
 #[derive(Default)]
@@ -131,17 +134,25 @@ pub fn deliveries<'a>(file: &str, mut rows: impl Iterator<Item = Row> + 'a) -> D
     let mut labels = heading.labels();
     labels.retain(|(_, label)| *label != Label::Other);
     let id_column = identity::id_among(heading.values().map(|(column, label)| (label, column)));
+    // In a file that a platform has named, words beside a link are a note, and no other student.
+    let is_own = !layout::student_of(file).0.is_empty() && !sample.iter().any(Row::has_data);
+    let must_guess = labels.is_empty() && !is_own;
     // Exports that were joined repeat their header.
     let is_heading = move |row: &Row| row.values().eq(heading.values()) && !row.has_link();
     let rows = sample.into_iter().chain(rows).filter(move |row| !is_heading(row) && !row.is_rule());
     let file = file.to_string();
-    Box::new(rows.map(move |mut row| Delivery {
-        file: format!("{file}, {}", row.place),
-        identity: identity_of(&row, &labels),
-        platform_id: id_of(&row, &labels, id_column),
-        is_list: false,
-        problems: row.problem.take().into_iter().collect(),
-        texts: row.into_cells().flat_map(Content::into_texts).collect(),
+    Box::new(rows.map(move |mut row| {
+        let identity = if must_guess { guess_identity(&row) } else { identity_of(&row, &labels) };
+        let is_guessed = must_guess && !identity.is_empty();
+        Delivery {
+            file: format!("{file}, {}", row.place),
+            identity,
+            doubts: Vec::from_iter(is_guessed.then(|| GUESSED.to_string())),
+            platform_id: id_of(&row, &labels, id_column),
+            is_list: false,
+            problems: row.problem.take().into_iter().collect(),
+            texts: row.into_cells().flat_map(Content::into_texts).collect(),
+        }
     }))
 }
 
@@ -161,13 +172,14 @@ fn participant(id: &str) -> Option<&str> {
 }
 
 /// Without labels, the first two cells before the link stand for the student.
+fn guess_identity(row: &Row) -> String {
+    let is_before_link = |(_, content): &&(usize, Content)| !content.has_link();
+    let cells = row.cells.iter().take(2).take_while(is_before_link);
+    let cells = cells.filter(|(column, _)| column + 1 < row.width || row.width > 2);
+    identity::join(cells.map(|(_, content)| (Label::Person, &*content.shown)))
+}
+
 fn identity_of(row: &Row, labels: &[(usize, Label)]) -> String {
-    if labels.is_empty() {
-        let is_before_link = |(_, content): &&(usize, Content)| !content.has_link();
-        let cells = row.cells.iter().take(2).take_while(is_before_link);
-        let cells = cells.filter(|(column, _)| column + 1 < row.width || row.width > 2);
-        return identity::join(cells.map(|(_, content)| (Label::Person, &*content.shown)));
-    }
     identity::join(row.values().filter_map(|(column, value)| {
         let at = labels.binary_search_by_key(&column, |(column, _)| *column).ok()?;
         Some((labels[at].1, value))
