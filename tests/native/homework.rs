@@ -81,7 +81,7 @@ fn link_of(text: &str, name: &str, change: impl FnOnce(&mut Results)) -> String 
 }
 
 /// Changes the JSON of a link, as another release would have written it.
-fn rewritten(link: &str, change: impl FnOnce(&mut Value)) -> String {
+pub fn rewritten(link: &str, change: impl FnOnce(&mut Value)) -> String {
     let text = text_of(&link.replace(hand_in::PREFIX, "#/s/")).expect("a link");
     let mut json = serde_json::from_str(&text).expect("JSON");
     change(&mut json);

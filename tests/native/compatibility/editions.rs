@@ -14,10 +14,12 @@ use interleave::lesson::results::Results;
 use interleave::lesson::saved::Saved;
 use interleave::lesson::suspend::State;
 use interleave::lesson::{FullLesson, Step, editions, hand_in, library, link, releases};
+use interleave::scenario::parse::protocols_in;
+use serde_json::json;
 
 use super::lessons::files;
 use super::{RELEASES, Release, path, read};
-use crate::expected;
+use crate::{expected, homework};
 
 /// The releases that have written result links.
 const WITH_RESULTS: &[Release] = RELEASES.as_slice().split_at(2).1;
@@ -191,13 +193,39 @@ fn check_storage(with_code: bool) -> usize {
 
 #[test]
 fn a_claim_in_a_released_link_earns_nothing() {
-    for old in released(&WITH_RESULTS[0], false) {
-        let mut results = old.results.clone();
-        results.records.iter_mut().for_each(|record| record.right = true);
-        let link = hand_in::encode(&results).expect("a link");
-        let book = graded(&[lesson(&old.id, library::TEXTS)], &[&link]);
-        assert_eq!(marks(&book, 0), old.marks, "{}", old.id);
+    for release in WITH_RESULTS {
+        let mut claims = 0;
+        for old in released(release, false) {
+            // The link keeps the revisions of its release, or its lack of them.
+            let link = homework::rewritten(&old.link, |json| {
+                for record in json["records"].as_array_mut().expect("records") {
+                    record["right"] = true.into();
+                    if record["solution"].is_object() {
+                        record["solution"]["actions"] = json!(["no such move"]);
+                        claims += 1;
+                    }
+                }
+            });
+            let expected = old.results.records.iter().zip(old.marks.chars());
+            let expected =
+                expected.map(|(it, mark)| if it.solution.is_some() { '0' } else { mark });
+            let book = graded(&[lesson(&old.id, library::TEXTS)], &[&link]);
+            if book.rows()[0].is_unverified() {
+                assert!(has_corrected_engine(&old), "{}", old.id);
+            } else {
+                assert_eq!(marks(&book, 0), String::from_iter(expected), "{}", old.id);
+            }
+        }
+        assert!(claims > 0, "{}", release.commit);
     }
+}
+
+/// Returns true if the lesson of a link uses an engine whose revision has risen since the first record.
+fn has_corrected_engine(old: &Released) -> bool {
+    let record = read(&format!("crates/lesson/releases/{}.txt", WITH_RESULTS[1].version));
+    let seen = editions::find(&old.results.fingerprint).expect(&old.id).lesson().expect(&old.id);
+    let mut engines = seen.steps.iter().flat_map(|step| protocols_in(&step.scenario));
+    engines.any(|it| !record.contains(&json!([it.id, it.revision]).to_string()))
 }
 
 #[test]
