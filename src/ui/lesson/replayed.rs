@@ -48,7 +48,9 @@ pub fn use_replay(lessons: &[Rc<FullLesson>], language: &Language) -> Option<Htm
 /// Returns `None` if an engine does not load. That must not count against a result.
 async fn replay(lessons: Vec<Rc<FullLesson>>, is_outdated: Rc<Cell<bool>>) -> Option<()> {
     for lesson in lessons {
-        loading::load_for_tasks(&lesson).await.then_some(())?;
+        if !loading::load_for_tasks(&lesson).await {
+            return None;
+        }
         in_turns(bookmark::replay(&lesson), &is_outdated).await?;
     }
     Some(())

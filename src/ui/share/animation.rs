@@ -44,7 +44,9 @@ pub fn SaveAnimation() -> Html {
             spawn_local(async move {
                 let saved = save(&store, &report).await;
                 status.set(saved.unwrap_or_else(|why| format!("There is no animation: {why}.")));
-                report.upgrade().into_iter().for_each(|report| report.set(None));
+                if let Some(report) = report.upgrade() {
+                    report.set(None);
+                }
             });
         }
     };
