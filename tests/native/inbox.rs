@@ -291,7 +291,7 @@ fn a_guessed_identity_says_so_and_never_replaces_that_of_a_platform() {
     ] {
         assert_eq!(Vec::from_iter(grade("a.txt", &note).iter().map(is_guess)), [true; 2], "{note}");
         let mailed = grade("a.eml", mail_with_file("ada@example.org", "a.txt", note.as_bytes()));
-        assert!(mailed[1].remark.contains("the mail is from ada@example.org"), "{mailed:?}");
+        assert!(mailed[1].remark.contains("handed in by ada@example.org"), "{mailed:?}");
         for (path, student) in [
             ("Ada L_101_assignsubmission_file_/a.txt", "Ada L_101"),
             ("Ada L_101/onlinetext.html", "Ada L_101"),
@@ -303,9 +303,51 @@ fn a_guessed_identity_says_so_and_never_replaces_that_of_a_platform() {
             }
         }
     }
-    let class = format!("Ada,101,{wrong}\nBob,102,{right}");
-    check(&grade("Week one_3/a.csv", &class), &[("Ada, 101", Ok(0)), ("Bob, 102", Ok(1))]);
-    assert!(!grade("a.csv", format!("Name,ID,Link\n{class}")).iter().any(is_guess));
+    let class = format!("Ada,{wrong}\nBob,{right}");
+    check(&grade("Tutor Group_2/a.csv", &class), &[("Ada", Ok(0)), ("Bob", Ok(1))]);
+    assert!(!grade("a.csv", format!("Name,Link\n{class}")).iter().any(is_guess));
+}
+
+#[test]
+fn a_file_that_names_others_still_names_its_sender() {
+    let [wrong, right] = links();
+    for text in [
+        format!("Name,Link\nAda,{wrong}\nBob,{right}"),
+        format!("1, {wrong}\n2, {right}"),
+        json!({ "first": wrong, "second": right }).to_string(),
+    ] {
+        let moodle = "Cy N_7_assignsubmission_file_/a.txt";
+        for (rows, sender) in [
+            (grade(moodle, &text), "Cy N_7"),
+            (grade("a.zip", zip([(moodle, &text)])), "Cy N_7"),
+            (grade("a.zip", zip([("Sheet/N_Cy_cn_7/a.txt", &text)])), "N_Cy_cn_7"),
+            (grade("a.eml", mail_with_file("cy@a.org", "a.txt", text.as_bytes())), "cy@a.org"),
+        ] {
+            assert!(rows[1].remark.contains(&format!("handed in by {sender}")), "{rows:?}");
+        }
+    }
+}
+
+#[test]
+fn a_list_whose_names_are_not_read_gets_a_remark() {
+    let [wrong, right] = links();
+    let records = json!([{ "kto": "Ada", "co": wrong }, { "kto": "Bob", "co": right }]);
+    for (text, remark) in [
+        (format!("Ada: {wrong}\nBob: {right}"), "it stands after “Bob”"),
+        (format!("{wrong},Ada\n{right},Bob"), "there is no identity"),
+        (records.to_string(), "there is no identity"),
+    ] {
+        let rows = grade("a.txt", &text);
+        assert!(rows[1].remark.contains(remark), "{rows:?}");
+        let own = grade("Cy N_7/a.txt", &text);
+        assert!(!own[1].remark.contains("no identity"), "{own:?}");
+    }
+
+    let pair = grade("a.eml", mail("cy@a.org", &format!("Ada: {wrong}\nBob: {right}")));
+    assert_eq!(pair[1].remark, "it stands after “Bob”");
+    let table = format!("Name,Link\nBob,{right}");
+    let late = grade("a.eml", mail_with_file("cy@a.org", "a.csv", table.as_bytes()));
+    assert_eq!(late[0].remark, "a file in it names Bob");
 }
 
 #[test]

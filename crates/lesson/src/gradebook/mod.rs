@@ -132,7 +132,12 @@ impl Gradebook {
             return self.waiting.push_back((row, Err(why)));
         }
         row.remarks.extend(problems);
-        for link in found {
+        let has_several = found.len() > 1;
+        for mut link in found {
+            // Only in a list can the words before a link be a student's name.
+            if !has_several && (link.times == 1 || link.introductions.len() == 1) {
+                link.introductions.clear();
+            }
             if is_list && row.identity.is_empty() {
                 self.waiting
                     .extend(std::iter::repeat_n((row.clone(), Ok(link.single())), link.times));
@@ -219,8 +224,8 @@ impl Gradebook {
         if link.times > 1 {
             row.remarks.push(format!("the hand-in has this link {} times", link.times));
         }
-        // In a list of a class, these are the students who share the row.
-        if row.identity.is_empty() && link.times > 1 && link.introductions.len() > 1 {
+        // In a list of a class, these are the students of the row.
+        if !link.introductions.is_empty() {
             row.remarks.push(format!("it stands after “{}”", link.introductions.join("”, “")));
         }
 
@@ -337,7 +342,7 @@ fn lack_of_link(texts: &[String], row: &Row) -> &'static str {
         "this is a link to a scenario or a lesson, and not a result link"
     } else if texts.iter().any(|text| text.contains(super::course::link::PREFIX)) {
         "this is a link to a course, and not a result link"
-    } else if row.identity.is_empty() {
+    } else if row.identity.is_empty() && row.remarks.is_empty() {
         "there is no result link in this file"
     } else {
         "there is no result link in this hand-in"

@@ -13,7 +13,7 @@ pub struct Delivery {
     pub identity: String,
     /// The sender's id on the platform; empty if the export has none.
     pub(crate) platform_id: String,
-    /// Why the identity may be wrong, one clause each.
+    /// Why the identity may be wrong or is missing, one clause each.
     pub(crate) doubts: Vec<String>,
     /// Its texts, with all encodings undone. A link may be in several, as in the two forms of a
     /// mail, and it may be shortened in one of them.
@@ -57,8 +57,10 @@ impl Delivery {
             if has_link && !part.has_link() && part.problems.is_empty() {
                 part.problems.push("there is no result link in it".to_string());
             }
-            whole = whole.or_from_student(&part.identity, &part.platform_id);
-            whole.doubts.append(&mut part.doubts);
+            if whole.identity.is_empty() {
+                whole = whole.or_from_student(&part.identity, &part.platform_id);
+                whole.doubts.append(&mut part.doubts);
+            }
         }
         whole.extend(parts);
         whole
@@ -71,11 +73,21 @@ impl Delivery {
 
     /// The same with an id on a platform.
     pub(super) fn or_from_student(mut self, identity: &str, platform_id: &str) -> Self {
-        if self.identity.is_empty() {
+        if self.identity.is_empty() && !identity.is_empty() {
+            self.doubts.clear();
             self.identity = identity.to_string();
             self.platform_id = platform_id.to_string();
         }
         self
+    }
+
+    /// The same for a known sender, who is named in a remark if the file itself names someone else.
+    pub(super) fn sent_by(self, sender: &str, platform_id: &str) -> Self {
+        let mut delivery = self.or_from_student(sender, platform_id);
+        if !sender.is_empty() && delivery.identity != sender {
+            delivery.doubts.push(format!("the file was handed in by {sender}"));
+        }
+        delivery
     }
 
     /// Says that the letters of its identity outside ASCII are a guess.
@@ -89,6 +101,9 @@ impl Delivery {
     /// Adds the files that belong to it. Their problems begin with their names.
     pub(super) fn extend(&mut self, parts: Vec<Delivery>) {
         for part in parts {
+            if part.has_link() && !part.identity.is_empty() && part.identity != self.identity {
+                self.doubts.push(format!("a file in it names {}", part.identity));
+            }
             let inside = part.file.strip_prefix(&self.file);
             let name = inside.unwrap_or(&part.file).trim_start_matches(['/', ',', '_', ' ']);
             let named = |why: String| if name.is_empty() { why } else { format!("{name}: {why}") };

@@ -5,6 +5,10 @@ use std::collections::BTreeMap;
 use super::limits::short;
 use super::text::has_link;
 
+/// The remark for a row or a record that may name its student in an unknown way.
+pub const MISSING: &str =
+    "there is no identity, as no column or field has a label such as Name or ID";
+
 /// What a column holds. An identity lists its values in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Label {

@@ -235,6 +235,9 @@ impl Records<'_> {
         let mut delivery = Delivery::at(&self.next_place())
             .or_from_student(&record.identity(), &record.platform_id())
             .or_from(&short(key));
+        if delivery.identity.is_empty() && record.fields().len() > 1 {
+            delivery.doubts.push(identity::MISSING.to_string());
+        }
         record.collect_texts(&mut delivery.texts);
         self.found.push(delivery);
     }

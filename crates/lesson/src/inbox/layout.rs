@@ -74,6 +74,12 @@ pub fn student_of(path: &str) -> (String, String) {
     if name.trim_matches('.').is_empty() { Default::default() } else { (name, id) }
 }
 
+/// Returns true if the path of a file has a form that only platforms write.
+pub fn is_from_platform(path: &str) -> bool {
+    let path = path.replace('\\', "/");
+    named_by_platform(&path).is_some() || is_online_text(&path)
+}
+
 struct Layout<'a> {
     /// The folder that holds everything.
     root: &'a str,

@@ -47,7 +47,7 @@ pub fn open<'a>(path: &str, bytes: &'a [u8]) -> impl Iterator<Item = Delivery> +
         ENTRIES_MAX => {
             Delivery::unread(&path, format!("only the first {ENTRIES_MAX} hand-ins are read"))
         }
-        _ => delivery.or_from_student(&student, &id),
+        _ => delivery.sent_by(&student, &id),
     })
 }
 
@@ -135,7 +135,7 @@ fn read_group<'a>(
     match (senders(Box::new(parts), group.owner == Owner::Certain), group.owner) {
         (Senders::Several(parts), Owner::Unknown) => parts,
         (Senders::Several(parts), _) => {
-            Box::new(parts.map(move |it| it.or_from_student(&group.name, &group.id)))
+            Box::new(parts.map(move |it| it.sent_by(&group.name, &group.id)))
         }
         (Senders::One(parts), Owner::Unknown) => {
             one(Delivery::of_unknown(&place, parts).or_from_student(&group.name, &group.id))
@@ -183,16 +183,14 @@ fn read_mail<'a>(file: &str, mail: Mail, budget: &Budget) -> Deliveries<'a> {
                 passed_on.push(Box::new(parts.into_iter()));
             }
             Senders::One(parts) => own.extend(parts),
-            Senders::Several(parts) => passed_on.push(parts),
+            Senders::Several(parts) => {
+                let sender = sender.clone();
+                passed_on.push(Box::new(parts.map(move |it| it.sent_by(&sender, ""))));
+            }
         }
     }
 
     let is_envelope = !passed_on.is_empty() && !own.has_link() && own.problems.is_empty();
-    let passed_on = passed_on.into_iter().flatten().map(move |mut it| {
-        if !it.doubts.is_empty() && !sender.is_empty() {
-            it.doubts.push(format!("the mail is from {sender}"));
-        }
-        it.or_from(&sender)
-    });
+    let passed_on = passed_on.into_iter().flatten().map(move |it| it.or_from(&sender));
     Box::new((!is_envelope).then_some(own).into_iter().chain(passed_on))
 }

@@ -135,7 +135,7 @@ pub fn deliveries<'a>(file: &str, mut rows: impl Iterator<Item = Row> + 'a) -> D
     labels.retain(|(_, label)| *label != Label::Other);
     let id_column = identity::id_among(heading.values().map(|(column, label)| (label, column)));
     // In a file that a platform has named, words beside a link are a note, and no other student.
-    let is_own = !layout::student_of(file).0.is_empty() && !sample.iter().any(Row::has_data);
+    let is_own = layout::is_from_platform(file) && !sample.iter().any(Row::has_data);
     let must_guess = labels.is_empty() && !is_own;
     // Exports that were joined repeat their header.
     let is_heading = move |row: &Row| row.values().eq(heading.values()) && !row.has_link();
@@ -143,11 +143,14 @@ pub fn deliveries<'a>(file: &str, mut rows: impl Iterator<Item = Row> + 'a) -> D
     let file = file.to_string();
     Box::new(rows.map(move |mut row| {
         let identity = if must_guess { guess_identity(&row) } else { identity_of(&row, &labels) };
-        let is_guessed = must_guess && !identity.is_empty();
+        let mut doubts = Vec::new();
+        if must_guess && row.cells.iter().any(|(_, content)| !content.has_link()) {
+            doubts.push(if identity.is_empty() { identity::MISSING } else { GUESSED }.to_string());
+        }
         Delivery {
             file: format!("{file}, {}", row.place),
             identity,
-            doubts: Vec::from_iter(is_guessed.then(|| GUESSED.to_string())),
+            doubts,
             platform_id: id_of(&row, &labels, id_column),
             is_list: false,
             problems: row.problem.take().into_iter().collect(),
