@@ -343,11 +343,15 @@ fn a_list_whose_names_are_not_read_gets_a_remark() {
         assert!(!own[1].remark.contains("no identity"), "{own:?}");
     }
 
-    let pair = grade("a.eml", mail("cy@a.org", &format!("Ada: {wrong}\nBob: {right}")));
-    assert_eq!(pair[1].remark, "it stands after “Bob”");
+    for line in ["Bob B: LINK", "Bob B,LINK", "Bob B;LINK", "[Bob B](LINK)"] {
+        let body = format!("Ada: {wrong}\n{}", line.replace("LINK", &right));
+        assert_eq!(grade("a.eml", mail("cy@a.org", &body))[1].remark, "it stands after “Bob B”");
+    }
     let table = format!("Name,Link\nBob,{right}");
     let late = grade("a.eml", mail_with_file("cy@a.org", "a.csv", table.as_bytes()));
     assert_eq!(late[0].remark, "a file in it names Bob");
+    let own = grade("a.eml", mail_with_file("Bob <b@a.org>", "a.csv", table.as_bytes()));
+    assert_eq!(own[0].remark, "");
 }
 
 #[test]

@@ -245,7 +245,8 @@ fn mentions(text: &str) -> Vec<(String, Vec<String>, String)> {
 fn introduction(before: &str) -> String {
     const NAME_MAX: usize = 60;
 
-    let lines = before.trim_end_matches(|letter: char| !letter.is_whitespace()).rsplit('\n');
+    let in_address = |letter: char| !letter.is_whitespace() && !",;|(".contains(letter);
+    let lines = before.trim_end_matches(in_address).rsplit('\n');
     let mut lines = lines.map(|line| line.trim_matches(|letter: char| !letter.is_alphanumeric()));
     let is_telling =
         |words: &&str| !["", "link", "url"].iter().any(|it| words.eq_ignore_ascii_case(it));

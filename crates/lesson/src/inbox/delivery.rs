@@ -101,7 +101,8 @@ impl Delivery {
     /// Adds the files that belong to it. Their problems begin with their names.
     pub(super) fn extend(&mut self, parts: Vec<Delivery>) {
         for part in parts {
-            if part.has_link() && !part.identity.is_empty() && part.identity != self.identity {
+            let is_sender = part.identity.split(", ").any(|it| self.is_called(it));
+            if part.has_link() && !part.identity.is_empty() && !is_sender {
                 self.doubts.push(format!("a file in it names {}", part.identity));
             }
             let inside = part.file.strip_prefix(&self.file);
@@ -111,6 +112,12 @@ impl Delivery {
             self.texts.extend(part.texts);
             self.is_list |= part.is_list;
         }
+    }
+
+    /// Returns true if a name, an id or a mail address is a part of its identity.
+    fn is_called(&self, name: &str) -> bool {
+        self.identity == name
+            || self.identity.split([',', '_', '<', '>']).any(|it| it.trim() == name)
     }
 
     pub(super) fn has_link(&self) -> bool {
