@@ -117,12 +117,15 @@ var boot = {
 if (globalThis.WebAssembly) {
   const TIMEOUT_MS = 20_000;
   const stream = WebAssembly.instantiateStreaming;
+  // WebKit can crash if a page goes away while it compiles a stream:
+  // https://bugs.webkit.org/show_bug.cgi?id=309590
+  const isWebKit = navigator.vendor.startsWith('Apple');
   /** @type {typeof stream} */
   const start = async (source, imports) => {
     const response = await source;
     if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
     const type = response.headers.get('content-type');
-    if (type === 'application/wasm') return stream.call(WebAssembly, response, imports);
+    if (type === 'application/wasm' && !isWebKit) return stream.call(WebAssembly, response, imports);
     return WebAssembly.instantiate(await response.arrayBuffer(), imports);
   };
   let isPart = false;

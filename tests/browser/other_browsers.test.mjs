@@ -78,6 +78,18 @@ const CHECKS = {
     await waitFor(browser, '.lesson-nav a.primary');
   },
 
+  async 'only WebKit downloads a module before it compiles it'(browser, { server, t }) {
+    await open(browser, server.root);
+    const isReadWhole = await browser.run(async () => {
+      const empty = Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0);
+      const response = new Response(empty, { headers: { 'content-type': 'application/wasm' } });
+      response.arrayBuffer = async () => empty.buffer;
+      await WebAssembly.instantiateStreaming(response);
+      return !response.bodyUsed;
+    });
+    assert.equal(isReadWhole, t.name === 'WebKit');
+  },
+
   async 'every lesson starts'(browser, { server }) {
     for (const id of LESSONS) {
       await open(browser, `${server.root}lessons/${id}/`);
