@@ -27,7 +27,9 @@ pub(super) fn server(state: &State, latest: u64) -> Card {
         _ => Chip::new(held, Tone::Neutral),
     });
 
-    if state.number() < latest {
+    if state.has_new_disk() {
+        card = card.about("old_ring").text("empty disk", Tone::Suspect);
+    } else if state.number() < latest {
         let text = format!("old ring: {} of {latest}", state.number());
         card = card.about("old_ring").text(text, Tone::Suspect);
     }

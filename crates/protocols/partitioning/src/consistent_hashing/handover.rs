@@ -11,13 +11,17 @@ use interleave_blocks::quorum::bit;
 use interleave_model::types::NodeId;
 
 impl ConsistentHashing {
-    /// A membership arrives. The server adopts it if its number is higher than that of its own.
+    /// A membership arrives. The server adopts it if its number is higher than that of its own,
+    /// unless it was made for a disk that the server has lost since.
     pub(super) fn on_membership(
         &self,
         state: &mut State,
         membership: Membership,
         cx: &mut Cx<'_, Self>,
     ) {
+        if membership.disks.of(state.me) != state.disk {
+            return;
+        }
         let newer = membership.number > state.number();
         if newer {
             cx.report(Note::Adopted, || [state.number().into(), membership.number.into()]);

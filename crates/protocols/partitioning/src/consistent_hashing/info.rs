@@ -12,7 +12,7 @@ pub(super) const INFO: Info = Info {
     title: "Consistent hashing",
     summary: "Servers join and leave a store, and only a fair share of the keys has to move.",
     reference: "Karger et al., STOC 1997; DeCandia et al., Dynamo, SOSP 2007",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 5, min: 1, max: 64 },
     clients: Count { default: 1, min: 0, max: 8 },
     params: Param::INFOS,
@@ -147,7 +147,8 @@ interleave_sim::properties! {
             source: "Lamport, Malkhi, Zhou 2009: a new configuration begins with what was chosen",
         },
         /// While the membership does not change, each key and its latest acknowledged write are on
-        /// as many different servers as `copies` says, or on all.
+        /// as many different servers as `copies` says, or on all. A lost disk suspends this until it
+        /// is refilled.
         CopiesKept = "copies_kept" {
             kind: Always,
             title: "Every key has its copies",
@@ -171,7 +172,7 @@ interleave_sim::properties! {
             title: "A server has joined",
             source: "Dynamo, section 4.9",
         },
-        /// A server was removed, and all keys have their copies again.
+        /// A server was removed or has lost its disk, and all keys have their copies again.
         CopiesRestored = "copies_restored" {
             kind: Sometimes,
             title: "Copies are restored",
@@ -255,6 +256,12 @@ interleave_sim::notes! {
             importance: Detail,
             text: "wants this already",
             plain: "{node} wants this already, so the command changes nothing.",
+        },
+        /// The manager learns that a server has lost its disk.
+        NewDisk = "new_disk" {
+            importance: Turn,
+            text: "{0} has an empty disk",
+            plain: "{0} has lost its disk, so its copies do not count until it has its keys again.",
         },
     }
 }

@@ -43,10 +43,14 @@ impl ConsistentHashing {
         }
     }
 
-    /// Decides on the next membership, if there is a reason for one: a server is given up, joins or
-    /// leaves, or all keys have arrived at their new servers.
+    /// Decides on the next membership, if there is a reason for one: a server is given up, has a
+    /// new disk, joins or leaves, or all keys have arrived at their new servers.
     fn decide(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         state.peers[MANAGER.index()].report = Some(state.report());
+        if let Some(membership) = with_new_disk(state, cx) {
+            return self.announce(state, membership, cx);
+        }
+
         let now = &state.layout.membership;
         let (gone, next) = (self.gone(state), self.next(state));
         let number = now.number + 1;
@@ -55,12 +59,8 @@ impl ConsistentHashing {
                 cx.report(Note::GivenUp, || [NodeId(*lost).into()]);
             }
             let next = if next.is_empty() { now.next.clone() } else { next.into() };
-            let owners = now.owners.clone();
-            return self.announce(
-                state,
-                Membership { number, owners, gone: gone.into(), next },
-                cx,
-            );
+            let membership = Membership { number, gone: gone.into(), next, ..now.clone() };
+            return self.announce(state, membership, cx);
         }
         let done = |server: &u32| {
             let report = state.peers[*server as usize].report;
@@ -68,9 +68,8 @@ impl ConsistentHashing {
         };
         if !now.quiet() && now.all_servers().iter().all(done) {
             cx.report(Note::Settled, || [number.into()]);
-            let (owners, next) = (now.next.clone(), now.next.clone());
-            let gone = [].into();
-            self.announce(state, Membership { number, owners, gone, next }, cx);
+            let (owners, gone) = (now.next.clone(), [].into());
+            self.announce(state, Membership { number, owners, gone, ..now.clone() }, cx);
         }
     }
 
@@ -92,7 +91,7 @@ impl ConsistentHashing {
     fn next(&self, state: &State) -> Vec<Server> {
         let now = &state.layout.membership;
         let gone = self.gone(state);
-        let lost = |id| match has(&now.owners, id) {
+        let lost = |id| match has(&now.owners, id) && !now.refills(id) {
             true => gone.contains(&id),
             false => self.silent(state, id),
         };
@@ -125,4 +124,20 @@ impl ConsistentHashing {
         cx.broadcast(&Msg::Membership(membership.clone()));
         self.adopt(state, membership, cx);
     }
+}
+
+/// The next membership if a server has reported a new disk. Its copies no longer count, but it keeps
+/// its places. The new number also makes all servers hand over again what the old disk has received.
+fn with_new_disk(state: &State, cx: &mut Cx<'_, ConsistentHashing>) -> Option<Membership> {
+    let now = &state.layout.membership;
+    let (server, disk) = cx.names().servers().zip(&state.peers).find_map(|(server, peer)| {
+        let disk = peer.report?.disk;
+        (disk > now.disks.of(server)).then_some((server, disk))
+    })?;
+    cx.report(Note::NewDisk, || [server.into()]);
+
+    let gone = now.gone.iter().copied().chain(now.has(server.0).then_some(server.0)).collect();
+    let mut membership = Membership { number: now.number + 1, gone, ..now.clone() };
+    membership.disks.set(server, disk);
+    Some(membership)
 }

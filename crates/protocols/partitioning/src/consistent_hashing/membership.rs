@@ -4,6 +4,7 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
+use super::disks::{Disk, Disks};
 use super::table::Table;
 use interleave_blocks::placement::Server;
 use interleave_blocks::quorum::bit;
@@ -20,10 +21,12 @@ pub struct Membership {
     pub number: u64,
     /// The servers that have every acknowledged write to their keys.
     pub owners: Rc<[Server]>,
-    /// Owners that were given up since: their data may be old.
+    /// Owners that were given up since: their data may be old, or lost with a disk.
     pub gone: Rc<[u32]>,
     /// The servers that will be the owners.
     pub next: Rc<[Server]>,
+    /// The disks for which it was made.
+    pub disks: Disks,
 }
 
 impl Membership {
@@ -37,10 +40,17 @@ impl Membership {
         has(&self.owners, server) && !self.gone.contains(&server)
     }
 
+    /// Whether a server is an owner that gets its keys again, on a new disk.
+    pub fn refills(&self, server: u32) -> bool {
+        self.gone.contains(&server)
+            && has(&self.next, server)
+            && self.disks.of(NodeId(server)) != Disk::default()
+    }
+
     /// The numbers of all servers that have or get keys.
     pub fn all_servers(&self) -> Vec<u32> {
         let mut all: Vec<u32> = self.owners.iter().map(|server| server.id).collect();
-        all.retain(|server| !self.gone.contains(server));
+        all.retain(|server| !self.gone.contains(server) || self.refills(*server));
         all.extend(self.next.iter().map(|server| server.id).filter(|id| !has(&self.owners, *id)));
         all
     }

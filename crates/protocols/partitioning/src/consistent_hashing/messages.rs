@@ -16,6 +16,7 @@ const NAMED_MAX: usize = 2;
 /// What a message says on the stage.
 pub(super) fn words(msg: &Msg) -> String {
     match msg {
+        Msg::Report(report) if report.number == 0 => "my disk is empty".into(),
         Msg::Report(report) if !report.done => "alive, moving keys".into(),
         Msg::Report(report) if !report.intent.member => "alive, wants no keys".into(),
         Msg::Report(_) => "alive".into(),

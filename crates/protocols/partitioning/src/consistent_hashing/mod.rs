@@ -20,6 +20,11 @@
 //!   nothing is left to hand over, the new servers become the owners. Only then do the old ones
 //!   drop keys that are no longer theirs.
 //!
+//! A server that has lost its disk serves nothing, and reports the id of its new one. The next
+//! membership gives up its copies but keeps its places on the ring, so the other owners refill it
+//! as they fill a server that joins (Dynamo, section 4.7). It adopts no membership that was made for
+//! its old disk.
+//!
 //! This is Vertical Paxos (Lamport, Malkhi, Zhou 2009) that writes to all replicas and copies from
 //! one.
 //!
@@ -42,6 +47,9 @@
 //! two quiet memberships. If more owners are down, their keys wait until one of them is back with
 //! its stable storage. While the manager is down, the membership does not change.
 //!
+//! A lost disk costs no write while each of its keys has another owner that was not given up.
+//! Otherwise the store goes on without those keys, and the properties report the loss.
+//!
 //! A write that was not acknowledged may remain on some of the holders. The next request for its
 //! key, even a read, makes them equal again (Dynamo's read repair).
 //!
@@ -53,18 +61,21 @@
 //! `any_membership`: servers adopt an old membership that arrives late.
 //!
 //! ## What is left out
-//! The manager is one server; in practice it is replicated with Raft or Paxos. Reads ask all
-//! holders; with leases, the primary could answer alone. Dynamo's sloppy quorums and hinted
-//! handoff, which give up linearizability for availability, are another protocol. Deleted keys
-//! leave a tombstone for ever. After an interruption, a change hands over all keys again.
+//! The manager is one server; in practice it is replicated with Raft or Paxos, so here its
+//! membership outlasts its disk. A new disk is empty, so all its keys are sent, and no Merkle trees
+//! are compared. Reads ask all holders; with leases, the primary could answer alone. Dynamo's
+//! sloppy quorums and hinted handoff, which give up linearizability for availability, are another
+//! protocol. Deleted keys leave a tombstone for ever. After an interruption, a change hands over
+//! all keys again.
 //!
 //! ## Reference
 //! D. Karger et al., *Consistent Hashing and Random Trees* (STOC 1997), section 4. G. DeCandia et
-//! al., *Dynamo* (SOSP 2007), sections 4.2, 4.3 and 4.8. D. Andersen et al., *FAWN: A Fast Array of
+//! al., *Dynamo* (SOSP 2007), sections 4.2 to 4.8. D. Andersen et al., *FAWN: A Fast Array of
 //! Wimpy Nodes* (Communications of the ACM 54(7), 2011). L. Lamport, D. Malkhi, L.
 //! Zhou, *Vertical Paxos and Primary-Backup Replication* (PODC 2009).
 
 mod card;
+mod disks;
 mod first_keys;
 mod handover;
 mod dashboard;
@@ -87,6 +98,7 @@ mod tests;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
+use disks::{Disk, Disks};
 use first_keys::FirstKeys;
 use info::{Flaw, Param};
 use keys::{Entry, Keys, Version};
@@ -103,6 +115,7 @@ use interleave_model::types::{NodeId, NodeNames, Span, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel};
 use interleave_sim::Demand;
 use interleave_sim::Need;
+use interleave_sim::action::Action;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::load::size_with;
@@ -162,7 +175,8 @@ impl ConsistentHashing {
     fn first_membership(&self) -> Membership {
         let members = self.servers.saturating_sub(self.spares).max(1);
         let servers: Rc<[Server]> = (0..members).map(|id| Server { id, weight: 1 }).collect();
-        Membership { number: 1, owners: servers.clone(), gone: [].into(), next: servers }
+        let disks = Disks::default();
+        Membership { number: 1, owners: servers.clone(), gone: [].into(), next: servers, disks }
     }
 
     fn first_keys(&self) -> &Rc<FirstKeys> {
@@ -229,11 +243,13 @@ impl Protocol for ConsistentHashing {
     const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] = card::TOPICS;
     const TAKES_USERS: bool = true;
+    const COUNTS_LOST_DISKS: bool = true;
     const ALARMS: &'static [&'static str] = &[info::Note::GivenUp.id()];
     const SENT_ONCE: &'static [&'static str] = &["Replicate", "Transfer"];
     const NEEDS: &'static [Need] = &[
         Need::above_one(Flaw::CopiesOnOneServer.id(), Param::COPIES.name),
         Need::one_of(Flaw::TokensCollide.id(), Param::PLACEMENT.name, &["ring"]),
+        Need::one_of(Param::TOKENS.name, Param::PLACEMENT.name, &["ring", "bounded"]),
     ];
     type State = State;
     type Msg = Msg;
@@ -272,15 +288,18 @@ impl Protocol for ConsistentHashing {
         let held = self.start().held[me.index()].iter().map(|place| &all[*place]);
         let keys = Keys::with_entry(held, &Entry { version: Version::FIRST, ..Entry::default() });
         let intent = Intent { member: layout.membership.has(me.0), weight: 1 };
-        let (pending, outboxes, peers, journal) = Default::default();
-        State { me, layout, keys, intent, pending, outboxes, peers, journal }
+        let (disk, pending, outboxes, peers, journal) = Default::default();
+        State { me, disk, layout, keys, intent, pending, outboxes, peers, journal }
     }
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         if state.me == MANAGER {
             state.peers = vec![Peer::default(); self.servers as usize];
         }
-        self.hand_over(state, cx);
+        match state.has_new_disk() {
+            true => self.report(state, cx),
+            false => self.hand_over(state, cx),
+        }
         // A random first delay, so that servers do not all report at the same time.
         cx.set_timer(Timer::Report, 0, self.report_us);
     }
@@ -289,7 +308,21 @@ impl Protocol for ConsistentHashing {
     fn on_crash(&self, old: &State, me: NodeId) -> State {
         let (layout, keys, intent) = (old.layout.clone(), old.keys.clone(), old.intent);
         let (pending, outboxes, peers) = Default::default();
-        State { me, layout, keys, intent, pending, outboxes, peers, journal: old.journal.clone() }
+        let (disk, journal) = (old.disk, old.journal.clone());
+        State { me, disk, layout, keys, intent, pending, outboxes, peers, journal }
+    }
+
+    /// The operator gives a new disk the server's intent, and the first servers as membership 0.
+    fn on_wipe(&self, old: &State, me: NodeId) -> State {
+        let mut state = self.on_crash(old, me);
+        state.disk = Disk(old.disk.0 + 1);
+        state.keys.retain(|_| false);
+        if me != MANAGER {
+            let first = self.first_membership();
+            let gone = first.has(me.0).then_some(me.0).into_iter().collect();
+            state.layout = self.layout(me, Membership { number: 0, gone, ..first });
+        }
+        state
     }
 
     fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
@@ -331,7 +364,7 @@ impl Protocol for ConsistentHashing {
             _ => state.intent.weight = command.number(0) as u32,
         }
         if state.intent == before {
-            cx.report(info::Note::AsBefore, || []);
+            return cx.report(info::Note::AsBefore, || []);
         }
         self.report(state, cx);
     }
@@ -366,7 +399,7 @@ impl Protocol for ConsistentHashing {
     }
 
     fn is_background(&self, msg: &Msg) -> bool {
-        matches!(msg, Msg::Report(_))
+        matches!(msg, Msg::Report(report) if report.number > 0)
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
@@ -424,6 +457,17 @@ impl Protocol for ConsistentHashing {
         verdicts: &mut Verdicts,
     ) {
         monitor.observe(self, servers, node, verdicts);
+    }
+
+    fn replaceable(params: &Params) -> &'static [&'static str] {
+        let hashing = ConsistentHashing::new(params);
+        let has_copies = hashing.copies > 1 && hashing.first_membership().owners.len() > 1;
+        if has_copies { &["manager", "owner"] } else { &[] }
+    }
+
+    /// With other faults, even one lost disk may be the last that counts.
+    fn tolerates_action(_params: &Params, action: &Action) -> bool {
+        !matches!(action, Action::Wipe(_))
     }
 
     fn allows_calm(params: &Params, demand: Demand) -> bool {

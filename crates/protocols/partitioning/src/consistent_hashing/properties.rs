@@ -3,11 +3,13 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use super::disks::Disk;
 use super::info::Property;
 use super::keys::{Key, Version};
 use super::membership::{has, members};
 use super::state::State;
 use super::{ConsistentHashing, MANAGER};
+use interleave_blocks::placement::Server;
 use interleave_blocks::quorum::bit;
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::Servers;
@@ -24,10 +26,13 @@ pub struct Past {
     owners: Vec<u32>,
     /// Whether a server was given up since.
     gave_up: bool,
+    /// Whether a server on the ring has lost its disk, and is not yet refilled or removed.
+    lacks_disk: bool,
 }
 
 #[derive(Clone, Default, Hash)]
 struct Seen {
+    disk: Disk,
     number: u64,
     dropped: u64,
     acknowledged: u64,
@@ -48,6 +53,9 @@ impl Past {
             self.begin(protocol, servers);
         }
         let state = &*servers.states[node.index()];
+        if state.disk != self.seen[node.index()].disk {
+            return self.lose_disk(servers, node, verdicts);
+        }
         let seen = self.seen[node.index()].clone();
         let (number, dropped) = (state.number(), state.journal.dropped);
         if number < seen.number {
@@ -65,11 +73,11 @@ impl Past {
             for other in servers.names.servers() {
                 kept(servers, other, key, *version, verdicts);
             }
-            if is_settled(servers, node) {
+            if is_settled(servers, node) && !self.lacks_disk {
                 copied(protocol, servers, node, (key, *version), verdicts);
             }
         }
-        self.seen[node.index()] = Seen { number, dropped, acknowledged: all };
+        self.seen[node.index()] = Seen { disk: state.disk, number, dropped, acknowledged: all };
         if number == seen.number && dropped == seen.dropped {
             return;
         }
@@ -103,6 +111,31 @@ impl Past {
         self.owners = first.owners.iter().map(|server| server.id).collect();
     }
 
+    /// Checks that a server has not taken the last copy of a write with its disk. Later, any request
+    /// for the key would hide the loss behind a newer version.
+    fn lose_disk(&mut self, servers: &All<'_>, node: NodeId, verdicts: &mut Verdicts) {
+        let (state, seen) = (&servers.states[node.index()], &mut self.seen[node.index()]);
+        (seen.disk, seen.number) = (state.disk, state.number());
+
+        let layout = &servers.states[MANAGER.index()].layout;
+        let lost = self.acknowledged.iter().find(|(key, version)| {
+            let has_copy = |holder: NodeId| has_it(&servers.states[holder.index()], key, **version);
+            !members(layout.holder_set(key.hash)).any(has_copy)
+        });
+        if let Some((key, _)) = lost {
+            for property in [Property::AcknowledgedWritesKept, Property::CopiesKept] {
+                verdicts.report(property, &[node], || {
+                    let name = servers.names.name(node);
+                    format!("{name} has lost its disk, and no other owner has {}", key.name)
+                });
+            }
+        }
+        if layout.membership.all_servers().contains(&node.0) {
+            self.lacks_disk = true;
+            verdicts.waive(Property::CopiesKept, Some("a lost disk is not refilled yet"));
+        }
+    }
+
     fn acknowledge(&mut self, key: &Key, version: Version) {
         let known = Rc::make_mut(&mut self.acknowledged).entry(key.clone()).or_insert(version);
         *known = version.max(*known);
@@ -118,8 +151,14 @@ impl Past {
     ) {
         let membership = &state.layout.membership;
         self.gave_up |= !membership.gone.is_empty();
-        if !membership.quiet() {
+        let is_empty = |owner: &Server| {
+            servers.states[owner.id as usize].disk != membership.disks.of(NodeId(owner.id))
+        };
+        if !membership.quiet() || membership.owners.iter().any(is_empty) {
             return;
+        }
+        if std::mem::take(&mut self.lacks_disk) {
+            verdicts.waive(Property::CopiesKept, None);
         }
         for (key, version) in self.acknowledged.iter() {
             copied(protocol, servers, MANAGER, (key, *version), verdicts);
@@ -159,6 +198,9 @@ fn kept(servers: &All<'_>, node: NodeId, key: &Key, version: Version, verdicts: 
         };
         format!("{name} owns {} under membership {number}, but {what}", key.name)
     });
+    if state.layout.membership.disks.has_new() {
+        verdicts.allow_breach(Property::CopiesKept, "a write was lost with a disk");
+    }
 }
 
 /// Returns true if a server's membership is quiet and the latest.

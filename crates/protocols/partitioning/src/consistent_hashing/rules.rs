@@ -57,12 +57,16 @@ pub const RULES: &[RuleGroup] = &[
     },
     RuleGroup {
         when: "When the manager sees a change",
-        source: "FAWN (Andersen et al. 2011)",
+        source: "FAWN (Andersen et al. 2011); Dynamo, §4.7",
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
                 "Give up a server that has missed too many reports.",
                 &[Note::GivenUp.id()],
+            ),
+            Rule::noted(
+                "If a server has lost its disk, let the other owners send it all its keys again.",
+                &[Note::NewDisk.id()],
             ),
             Rule::noted(
                 "When all keys are handed over, make the new servers the owners.",

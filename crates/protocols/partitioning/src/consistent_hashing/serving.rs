@@ -24,7 +24,7 @@ impl ConsistentHashing {
     ) {
         let key = Key::new(KeyValue::part(&request.op).unwrap_or_default());
         let (client, number) = (request.client, request.number);
-        let owner = state.layout.primary(key.hash);
+        let owner = state.layout.primary(key.hash).filter(|_| !state.has_new_disk());
         if owner != Some(state.me) {
             cx.report(Note::Redirected, || {
                 let owner = owner.map_or("no server".into(), Value::Node);

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::disks::Disk;
 use super::keys::{Entry, Key, Keys, Version};
 use super::membership::{Layout, Membership};
 use interleave_model::spec::{KeyValueOp, KeyValueOut};
@@ -16,6 +17,8 @@ use interleave_sim::protocol::Request;
 pub struct State {
     /// The server itself.
     pub me: NodeId,
+    /// Stable: its disk.
+    pub disk: Disk,
     /// Stable: the latest membership that it has heard of.
     pub layout: Layout,
     /// Stable: its keys.
@@ -94,6 +97,8 @@ pub struct Report {
     pub done: bool,
     /// Its intent.
     pub intent: Intent,
+    /// Its disk.
+    pub disk: Disk,
 }
 
 interleave_sim::messages! {
@@ -201,6 +206,11 @@ impl State {
         self.layout.membership.number
     }
 
+    /// Whether it has lost its disk, and has no membership yet that knows of this.
+    pub fn has_new_disk(&self) -> bool {
+        self.layout.membership.disks.of(self.me) != self.disk
+    }
+
     /// The number of keys that it has sent or will send, and that have not arrived.
     pub fn to_hand_over(&self) -> u64 {
         self.outboxes.iter().map(|outbox| outbox.keys.len() as u64 - outbox.arrived).sum()
@@ -208,6 +218,7 @@ impl State {
 
     /// Its report.
     pub fn report(&self) -> Report {
-        Report { number: self.number(), done: self.outboxes.is_empty(), intent: self.intent }
+        let (intent, disk) = (self.intent, self.disk);
+        Report { number: self.number(), done: self.outboxes.is_empty(), intent, disk }
     }
 }

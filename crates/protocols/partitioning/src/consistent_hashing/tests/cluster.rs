@@ -77,6 +77,23 @@ fn random_faults(seed: u64) -> Setup {
     setup
 }
 
+/// Checks that every call has its answer, and that all servers have the same quiet membership.
+fn assert_settled(run: &Run, seed: u64) {
+    for call in run.calls() {
+        let done = matches!(call.outcome, Outcome::Done { .. });
+        assert!(done, "seed {seed}: {} is not answered", call.op);
+    }
+    let numbers = run.names().servers().map(|node| {
+        let view = run.node(node).view;
+        assert_eq!(view.field("to_hand_over").expect("a field").value, Value::Int(0));
+        assert!(["owner", "spare", "manager"].contains(&view.role), "seed {seed}: {}", view.role);
+        view.field("membership").expect("a field").value.clone()
+    });
+    let mut numbers: Vec<Value> = numbers.collect();
+    numbers.dedup();
+    assert_eq!(numbers.len(), 1, "seed {seed}: {numbers:?}");
+}
+
 #[test]
 fn after_random_faults_the_ring_settles_and_every_request_is_answered() {
     for seed in 0..60 {
@@ -85,24 +102,43 @@ fn after_random_faults_the_ring_settles_and_every_request_is_answered() {
                 .unwrap_or_else(|(_, why)| panic!("{why}"));
         run.run_to(CALM + 10 * SECOND, 1_000_000);
         assert_eq!(broken(&run), [""; 0], "seed {seed}");
-        for call in run.calls() {
-            let done = matches!(call.outcome, Outcome::Done { .. });
-            assert!(done, "seed {seed}: {} is not answered", call.op);
-        }
-        let numbers = run.names().servers().map(|node| {
-            let view = run.node(node).view;
-            assert_eq!(view.field("to_hand_over").expect("a field").value, Value::Int(0));
-            assert!(
-                ["owner", "spare", "manager"].contains(&view.role),
-                "seed {seed}: {}",
-                view.role
-            );
-            view.field("membership").expect("a field").value.clone()
-        });
-        let mut numbers: Vec<Value> = numbers.collect();
-        numbers.dedup();
-        assert_eq!(numbers.len(), 1, "seed {seed}: {numbers:?}");
+        assert_settled(&run, seed);
         let judgement = run.judge(run.promise(), &Limits { states: 200_000 });
         assert_ne!(judgement.kept, Some(false), "seed {seed}: {:?}", judgement.explanation);
     }
+}
+
+/// The clients' history is the oracle: it shows a loss without any property.
+#[test]
+fn lost_disks_are_refilled_and_a_lost_write_violates_a_property() {
+    let (mut kept, mut lost) = (0, 0);
+    for seed in 0..90 {
+        let (mut setup, mut rng) = (random_faults(seed), Rng::new(!seed));
+        // Without other faults, the only disk that is lost must cost nothing.
+        let is_only_fault = seed % 3 == 0;
+        if is_only_fault {
+            setup.script.retain(|it| !matches!(it.action, Action::Crash(_) | Action::Isolate(_)));
+            setup.network.loss_ppm = 0;
+        }
+        for _ in 0..if is_only_fault { 1 } else { rng.between(1, 4) } {
+            setup.script.push(at(rng.between(0, CALM), Action::Wipe(server(&mut rng))));
+        }
+        let has_copies = Param::COPIES.get(&setup.params) > 1;
+        let mut run = Run::of(Kind::of::<ConsistentHashing>(), setup, Watch::PROPERTIES)
+            .unwrap_or_else(|(_, why)| panic!("{why}"));
+        run.run_to(CALM + 10 * SECOND, 1_000_000);
+
+        assert_settled(&run, seed);
+        let states: Vec<&str> = run.full_verdicts().iter().map(|it| it.state()).collect();
+        assert_eq!(states[2..4], ["holds"; 2], "seed {seed}");
+        if run.judge(run.promise(), &Limits { states: 200_000 }).kept == Some(false) {
+            assert!(states[0] == "violated" && states[1] != "holds", "seed {seed}: {states:?}");
+            lost += 1;
+        }
+        if states[0] == "holds" || is_only_fault && has_copies {
+            assert_eq!(states[..2], ["holds"; 2], "seed {seed}");
+            kept += 1;
+        }
+    }
+    assert!(kept >= 30 && lost >= 10, "{kept} and {lost}");
 }

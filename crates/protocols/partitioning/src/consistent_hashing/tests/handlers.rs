@@ -164,7 +164,8 @@ fn a_crash_leaves_what_is_on_stable_storage() {
 fn the_manager_settles_after_all_handovers() {
     let mut lab = Lab::started(N1);
     let intent = Intent { member: true, weight: 1 };
-    let report = |number, done| Msg::Report(Report { number, done, intent });
+    let report =
+        |number, done| Msg::Report(Report { number, done, intent, disk: Default::default() });
     lab.receive(NodeId(3), report(1, true));
     assert_eq!(lab.state.number(), 2);
     let waiting: Vec<(NodeId, u64)> =
