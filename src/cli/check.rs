@@ -9,6 +9,7 @@ use super::input::{self, Loaded};
 use super::progress::Progress;
 use super::{Out, Verdict, course, lesson, properties, remark};
 use crate::protocols::blocks::phrases::counted;
+use crate::scenario::idle;
 use crate::scenario::run::{self, FullReport, Report};
 
 const EXAMPLES: &str = "\
@@ -137,6 +138,8 @@ fn check(name: &str) -> Result<Checked, Vec<String>> {
     let mut warnings = scenario.warnings();
     warnings.extend(input.warning.iter().map(|warning| warning.text.clone()));
     for (lane, report) in &lanes {
+        let idle = report.idle_actions.iter().map(idle::action_warning);
+        warnings.extend(idle.map(|warning| format!("{lane}{warning}")));
         let empty = report.empty_expectations.iter();
         warnings
             .extend(empty.map(|(line, why)| format!("{lane}line {line} checks nothing: {why}.")));

@@ -10,7 +10,7 @@ use crate::formats::json_lines;
 use crate::formats::metrics::Measured;
 use crate::formats::walk::Window;
 use crate::scenario::run::check_limits;
-use crate::scenario::{FullScenario, trace, units};
+use crate::scenario::{FullScenario, idle, trace, units};
 use crate::sim::pair::Pair;
 use crate::sim::session::{Session, Watch};
 use crate::sim::tally::{ROWS, Tally};
@@ -93,13 +93,14 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         return export::run(scenario, window, format, out);
     }
 
-    for warning in scenario.warnings() {
-        remark(&format!("warning: {warning}"));
-    }
+    let warn = |warning: &String| remark(&format!("warning: {warning}"));
+    let settings = scenario.warnings();
+    settings.iter().for_each(warn);
     // The message delays of calls are computed from the trace.
     let traced = options.trace || scenario.beside.is_some();
     let watch = if traced { Watch::ALL } else { Watch::PROPERTIES };
     let mut runs = scenario.start_lanes(watch)?;
+    runs.iter_mut().for_each(|run| run.watch_actions());
     let lanes = scenario.lane_titles();
     let mut printer =
         CaptionPrinter { scenario, lanes, said: 0, json: options.json, events: Vec::new() };
@@ -122,11 +123,15 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         }
         printer.print_before(until + 1, out);
     }
+    let actions = idle::action_warnings(scenario, &runs);
+    actions.iter().for_each(warn);
     input.warn();
     let verdict = if stopped.is_none() { Verdict::Good } else { Verdict::Bad };
     if options.json {
         let events = std::mem::take(&mut printer.events);
-        out.json(&end_as_json(runs, &printer.lanes, events, stopped));
+        let mut end = end_as_json(runs, &printer.lanes, events, stopped);
+        end["warnings"] = [settings, actions].concat().into();
+        out.json(&end);
         return Ok(verdict);
     }
     print_end(runs, &printer.lanes, stopped, out);

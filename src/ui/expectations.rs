@@ -19,8 +19,8 @@ use crate::ui::hooks::browser;
 use interleave_model::sort::SortShort;
 
 /// The length of one slice of the run, and of the pause after it, in milliseconds.
-const SLICE_MS: f64 = 5.0;
-const PAUSE_MS: f64 = 15.0;
+pub const SLICE_MS: f64 = 5.0;
+pub const PAUSE_MS: f64 = 15.0;
 /// The maximum work for one check of the clients' history.
 const LIMITS: Limits = Limits { states: 20_000 };
 
@@ -31,7 +31,7 @@ pub struct Expectation {
     pub line: u32,
     /// What is expected.
     pub text: String,
-    /// Why it checks nothing, if it expects a property that is not promised.
+    /// Why it checks nothing, such as for a property that is not promised.
     pub warning: Option<String>,
     /// The outcome in each run that the line applies to: one run, or both of two.
     outcomes: Vec<LaneOutcome>,

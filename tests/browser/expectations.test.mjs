@@ -83,6 +83,14 @@ test('a setting that cannot work has a warning, until it is corrected', async ({
   await warnings.waitFor({ state: 'detached' });
 });
 
+test('a refused command and an idle setting have warnings with their lines', async ({ open, page }) => {
+  const text = 'interleave 1\nraft max_drift=50\nat 1s leader compact\nuntil 2s\n';
+  await open({ hash: `#/text/${encodeURIComponent(text)}` });
+  const warnings = page.getByRole('note', { name: 'Warnings' });
+  await warnings.getByText('line 2: max_drift has no effect').waitFor();
+  await warnings.getByText('line 3 has no effect').waitFor();
+});
+
 test('a property that is not promised says why, and so does its expectation', async (fixture) => {
   const { app, axe } = fixture;
   const property = app().locator('[data-property=acknowledged_kept]');

@@ -95,6 +95,7 @@ mod time_travel_fuzz;
 mod traces;
 mod verbs;
 mod walks;
+mod warnings;
 mod transaction_cards;
 mod users_texts;
 mod write_ahead_log;

@@ -39,6 +39,14 @@ impl Judgement {
         }
     }
 
+    /// The judgement of a history in which no call succeeded. Any service could produce it.
+    #[doc(hidden)]
+    pub fn without_answers(promise: Consistency) -> Judgement {
+        let explanation =
+            vec!["Undecided: no call succeeded, so there is nothing to check.".into()];
+        Judgement { kept: None, needs_calls: true, explanation, ..Judgement::of_nothing(promise) }
+    }
+
     /// The judgement that follows from a verdict on single operations, with its explanation.
     pub fn of_operations(verdict: Verdict, explanation: Vec<String>) -> Judgement {
         let mut judgement = Judgement::of_nothing(Consistency::Linearizable);

@@ -220,9 +220,9 @@ impl Entry {
         (self.warnings)(params, round_trip)
     }
 
-    /// Returns the setting without which a flaw has no effect, if the run lacks it.
-    pub fn unmet_need(&self, flaw: &str, setup: &Setup) -> Option<String> {
-        self.needs.iter().find_map(|need| need.unmet(flaw, self.info, setup))
+    /// Returns the setting without which a flaw or a parameter has no effect, if the run lacks it.
+    pub fn unmet_need(&self, subject: &str, setup: &Setup) -> Option<String> {
+        self.needs.iter().find_map(|need| need.unmet(subject, self.info, setup))
     }
 
     /// Returns true if its users do not wait for each other.

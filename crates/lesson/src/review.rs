@@ -19,7 +19,7 @@ use interleave_check::turns::finish;
 use interleave_model::types::{SECOND, Span, Time};
 use interleave_scenario::diagnostic::Diagnostic;
 use interleave_scenario::thing::Things;
-use interleave_scenario::{Document, FullScenario, parse_full};
+use interleave_scenario::{Document, FullScenario, idle, parse_full};
 use interleave_sim::session::{Session, Watch};
 
 /// An attempt that must fail is watched for this long after its last move.
@@ -150,13 +150,14 @@ impl Review<'_> {
         let time = Part::Stage(if step.play_to.is_some() { "play to" } else { "at" });
         let line = self.lines.of(time).last().copied().unwrap_or(step.line);
         let mut session = scenario.start_alone(Watch::PROPERTIES).map_err(at(line))?;
+        session.watch_actions();
         advance(&mut *session, step.rests_at()).map_err(at(line))?;
         self.facts(Part::Stage("fact"), &step.facts, &*session);
         if step.rests_at() > scenario.until {
             self.advice(line, "the step plays beyond the end of its scenario");
         }
 
-        match &step.task {
+        let played = match &step.task {
             Task::Predict(it) if is_playable => self.prediction(it, &mut *session),
             Task::Exercise(it) if is_playable && it.is_code_task() => {
                 self.help(it);
@@ -165,6 +166,20 @@ impl Review<'_> {
             Task::Exercise(it) if is_playable && it.is_challenge() => self.challenge(it),
             Task::Exercise(it) if is_playable => self.exercise(it, scenario, &*session),
             _ => Ok(()),
+        };
+        self.idle_lines(scenario, &*session);
+        played
+    }
+
+    /// Points out the settings of the scenario that have no effect, and such actions as far as it ran.
+    fn idle_lines(&mut self, scenario: &FullScenario, session: &dyn Session) {
+        let before = self.step.scenario_line.saturating_sub(1);
+        for setting in idle::settings(scenario) {
+            let line = setting.line(&scenario.document, 0).unwrap_or(1);
+            self.advice(before + line as usize, setting.warning.trim_end_matches('.'));
+        }
+        for (line, why) in idle::actions(scenario, session) {
+            self.advice(before + line as usize, format!("this action has no effect: {why}"));
         }
     }
 

@@ -24,6 +24,8 @@ pub use editing::design;
 pub use editing::{complete, regions, revise};
 
 mod running;
+#[doc(hidden)]
+pub use running::idle;
 pub use running::{fact, run, trace};
 
 #[doc(hidden)]
@@ -194,7 +196,12 @@ impl Scenario {
     /// each, and what limits its load. If two runs are side by side, each sentence starts with the
     /// title of its run.
     pub fn warnings(&self) -> Vec<String> {
-        let mut warnings = self.setting_warnings();
+        self.warnings_in(&Document::default())
+    }
+
+    /// The same, with the line of each setting without effect that is in this text.
+    fn warnings_in(&self, text: &Document) -> Vec<String> {
+        let mut warnings = self.setting_warnings_in(text);
         warnings.extend(self.titled(&|lane| Vec::from_iter(lane.entry.bottleneck(&lane.setup))));
         warnings
     }
@@ -202,15 +209,20 @@ impl Scenario {
     /// Like [`Scenario::warnings`], without those that depend on the load.
     #[doc(hidden)]
     pub fn setting_warnings(&self) -> Vec<String> {
+        self.setting_warnings_in(&Document::default())
+    }
+
+    fn setting_warnings_in(&self, text: &Document) -> Vec<String> {
         self.titled(&|lane| {
             let mut warnings = lane.warnings_on(lane.setup.network);
-            let (entry, params) = (lane.entry, &lane.setup.params);
+            let (entry, place) = (lane.entry, usize::from(!std::ptr::eq(lane, self)));
             warnings.extend(entry.composer.into_iter().flat_map(|it| (it.warnings)(&lane.setup)));
             warnings.extend(parse::unknown_types(&lane.setup));
-            for (flaw, _) in entry.info.flaws.iter().zip(&params.flaws).filter(|(_, on)| **on) {
-                let (id, need) = (flaw.id, entry.unmet_need(flaw.id, &lane.setup));
-                warnings
-                    .extend(need.map(|it| format!("the flaw `{id}` has no effect without {it}.")));
+            for setting in idle::settings(lane) {
+                warnings.push(match setting.line(text, place) {
+                    Some(line) => format!("line {line}: {}", setting.warning),
+                    None => setting.warning,
+                });
             }
             warnings
         })
@@ -291,5 +303,19 @@ impl Scenario {
     pub fn caption_at(&self, time: Time) -> Option<&Say> {
         let after = self.says.partition_point(|say| say.at <= time);
         after.checked_sub(1).map(|place| &self.says[place])
+    }
+}
+
+impl FullScenario {
+    /// Describes the settings that cannot work or have no effect, one sentence each, and what limits
+    /// its load. A setting without effect is named with its line.
+    pub fn warnings(&self) -> Vec<String> {
+        self.warnings_in(&self.document)
+    }
+
+    /// Like [`FullScenario::warnings`], without those that depend on the load.
+    #[doc(hidden)]
+    pub fn setting_warnings(&self) -> Vec<String> {
+        self.setting_warnings_in(&self.document)
     }
 }

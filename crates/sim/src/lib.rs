@@ -31,6 +31,8 @@ mod machine;
 #[doc(hidden)]
 pub use description::curve::Curve;
 pub use description::demand::Demand;
+#[doc(hidden)]
+pub use description::idle_action::IdleAction;
 pub use description::need::Need;
 pub use description::outlook::{Outlook, Prospect};
 pub use machine::gauge::Jobs;

@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::dialogs::Dialogs;
 use super::panels::panel;
+use super::warnings::Warnings;
 use crate::on_demand::{Part, part};
 use crate::player::lab::forms::FORMS;
 use crate::player::panes::Tab;
@@ -27,13 +28,20 @@ pub struct Deferred {
     pub dialog: fn(View, Rc<Shell>) -> Html,
     /// The panel of a tab.
     pub panel: fn(&Store, Tab, &View, &Rc<Shell>) -> Html,
+    /// The warnings below the panels, with those that need a run.
+    pub warnings: fn(&Store) -> Html,
 }
 
 static PART: Part<Deferred> = part!(
     panels,
     Deferred,
-    Deferred { dialog: |view, shell| html! { <Dialogs {view} {shell} /> }, panel }
+    Deferred { dialog: |view, shell| html! { <Dialogs {view} {shell} /> }, panel, warnings }
 );
+
+fn warnings(store: &Store) -> Html {
+    let (script, settings) = store.read(|run| (run.parsed_script(), run.source().warnings.clone()));
+    html! { <Warnings text={script.text.clone()} {settings} /> }
+}
 
 /// Returns the functions once they are loaded.
 pub fn get() -> Option<Deferred> {

@@ -13,6 +13,7 @@ mod panels;
 mod present;
 mod repair;
 mod side;
+mod warnings;
 
 use std::rc::Rc;
 

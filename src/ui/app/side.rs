@@ -64,7 +64,11 @@ pub fn Side(props: &SideProps) -> Html {
                 }
             </div>
             // Below the panel, they do not move the script while the user edits it.
-            {store.read(|player| warnings("warnings", "Warnings", &player.source().warnings))}
+            if let Some(later) = deferred::get().filter(|_| *is_loaded) {
+                {(later.warnings)(&store)}
+            } else {
+                {store.read(|player| warnings("warnings", "Warnings", &player.source().warnings))}
+            }
         </aside>
     }
 }

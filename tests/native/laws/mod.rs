@@ -9,6 +9,8 @@ mod designs;
 mod explaining;
 mod fuzzing;
 mod golden;
+mod idle_lines;
+mod lost_disks;
 mod offers;
 mod progress;
 mod settings;
@@ -24,7 +26,6 @@ use interleave::sim::command;
 use interleave::sim::info::PropertyKind;
 use interleave::sim::rng::Rng;
 use interleave::sim::session::{Session, Watch};
-use interleave::sim::trace::EventKind;
 use interleave::view::NodeId;
 
 use crate::expected;
@@ -53,20 +54,6 @@ fn every_scenario_shows_what_it_expects() {
         assert!(report.passed(), "{}:\n  {}", entry.id, report.failures().join("\n  "));
         assert!(!report.outcomes.is_empty(), "{} expects nothing", entry.id);
         assert!(!scenario.title.is_empty() && !scenario.says.is_empty(), "{}", entry.id);
-    }
-}
-
-#[test]
-fn every_action_of_the_library_has_an_effect() {
-    for (entry, scenario) in library() {
-        let mut session = scenario.start(Watch::ALL).expect("it starts");
-        session.run_to(scenario.until, 1_000_000);
-        for step in 1..=session.head() {
-            let event = session.event(step).expect("a trace is kept");
-            if let EventKind::Action { action, no_effect: Some(why) } = &event.kind {
-                panic!("{}: {action:?} at step {step}: {why}", entry.id);
-            }
-        }
     }
 }
 

@@ -65,14 +65,61 @@ fn a_flaw_that_is_said_to_have_no_effect_has_none() {
     assert!(warned > 100, "{warned}");
 }
 
+/// Values of a parameter that are far from its default.
+fn other_values(kind: ParamKind) -> Vec<ParamValue> {
+    let far =
+        |default: u64, min: u64, max: u64| [(default / 4).max(min), (default * 4 + 1).min(max)];
+    let mut values = match kind {
+        ParamKind::Flag { default } => vec![ParamValue::Flag(!default)],
+        ParamKind::Choice { words } => words.iter().map(|it| ParamValue::Choice(it)).collect(),
+        ParamKind::Count { default, min, max } => {
+            far(default, min, max).map(ParamValue::Count).into()
+        }
+        ParamKind::Duration { default, min, max } => {
+            far(default, min, max).map(ParamValue::Duration).into()
+        }
+        ParamKind::Range { default: (low, _), min, max } => {
+            far(low, min, max).map(|it| ParamValue::Range(it, it)).into()
+        }
+    };
+    values.retain(|value| *value != kind.default_value());
+    values
+}
+
 #[test]
-fn no_flaw_of_the_library_is_idle_and_no_expectation_is_empty() {
+fn a_parameter_that_is_said_to_have_no_effect_has_none() {
+    let (mut warned, mut effective) = (0, Vec::new());
+    for entry in CATALOG {
+        for (params, seed) in variants(entry.info).into_iter().zip((1..).step_by(2)) {
+            let usual = fuzz::scenario_with(entry, seed, params);
+            for (place, param) in entry.info.params.iter().enumerate() {
+                let Some(need) = entry.unmet_need(param.name, &usual.setup) else { continue };
+                let warning = format!("`{}` has no effect without {need}.", param.name);
+                for value in other_values(param.kind) {
+                    let mut changed = usual.clone();
+                    changed.setup.params.values[place] = value;
+                    assert!(changed.warnings().contains(&warning), "{warning}");
+                    if course(&changed) != course(&usual) {
+                        effective.push(format!("{}, seed {seed}: {warning}", entry.info.id));
+                    }
+                    warned += 1;
+                }
+            }
+        }
+    }
+    assert_eq!(effective, [""; 0]);
+    assert!(warned > 300, "{warned}");
+}
+
+#[test]
+fn no_line_of_the_library_is_idle_and_no_expectation_is_empty() {
     for (entry, scenario) in library() {
         let idle = scenario.warnings().into_iter().find(|it| it.contains("has no effect"));
         assert_eq!(idle, None, "{}", entry.id);
         let full = entry.full_scenario().expect("a valid text");
         for report in run::run_lanes(&full).expect("it starts") {
             assert_eq!(report.empty_expectations, [], "{}", entry.id);
+            assert_eq!(report.idle_actions, [], "{}", entry.id);
         }
     }
 }

@@ -62,7 +62,8 @@ fn the_final_reads_of_a_counter_have_the_sum() {
         0 add 5 -> ok; 1 add -2 -> info; 0 add 1 -> fail; 0 read nil -> 3; 2 read nil -> 5 => 0, Valid counter
         0 add 5 -> ok; 1 add -2 -> info; 0 read nil -> 4 => 1, cannot add up to
         0 add 5 -> ok; 1 read nil -> 0; 0 read nil -> 5 => 1, after a total of 5 was acknowledged
-        0 add 5 -> ok; 1 read nil -> 0; 0 add 1 -> ok => 3, no final read";
+        0 add 5 -> ok; 1 read nil -> 0; 0 add 1 -> ok => 3, no final read
+        0 add 5 -> info; 1 read nil -> fail => 3, no read succeeded";
     check("", &format!("{table}\n{late} => 0, It allows this stale read"));
     check(" --promise linearizable", &format!("{late} => 1, on line 4"));
     check(" --json", &format!("{late} => 0, \"counter\""));

@@ -3,6 +3,7 @@
 use std::ops::Deref;
 
 use super::fact::{Judged, Scene};
+use super::idle;
 use super::trace::with_names;
 use crate::limits::MAX_EVENTS;
 use crate::syntax::expect::{Expectation, Fact, HistoryFact, When};
@@ -12,7 +13,7 @@ use interleave_model::types::{SECOND, Span, Time};
 use interleave_sim::full_verdict::FullVerdict;
 use interleave_sim::memory;
 use interleave_sim::meter::SLICE;
-use interleave_sim::session::{Recovery, Session, Watch};
+use interleave_sim::session::{self, Recovery, Session, Watch};
 use interleave_sim::verdict::Verdict;
 use interleave_sim::{HistoryChecker, RecoveryChecker};
 
@@ -25,7 +26,7 @@ const EXPECTS_PER_LOOK: u64 = 16;
 
 /// A run of a scenario that evaluates its expectations on the way.
 pub struct Runner {
-    until: Time,
+    scenario: Scenario,
     session: Box<dyn Session>,
     expects: Vec<Pending>,
     looks: u64,
@@ -75,15 +76,19 @@ pub struct FullReport {
     pub report: Report,
     /// Every property and its state at the end.
     pub full_verdicts: Vec<FullVerdict>,
-    /// The lines that expect a property which is not promised, with the reasons. They pass, but show nothing.
+    /// The lines that expect a property which is not promised, or a model of a history without
+    /// answers, with the reasons. They pass, but show nothing.
     pub empty_expectations: Vec<(u32, String)>,
+    /// The lines of actions that had no effect, with the reasons: a refused command, or a message that
+    /// was not in flight. A refusal whose note the scenario expects is not among them.
+    pub idle_actions: Vec<(u32, String)>,
 }
 
 impl FullReport {
     /// Returns the part that a [`Report`] holds.
     #[doc(hidden)]
     pub fn into_released(self) -> Report {
-        let FullReport { report, full_verdicts: _, empty_expectations: _ } = self;
+        let FullReport { report, full_verdicts: _, empty_expectations: _, idle_actions: _ } = self;
         report
     }
 }
@@ -177,11 +182,12 @@ impl Runner {
         Ok(Runner::with(scenario.lane(lane)?, scenario.start_lane(lane, watch)?))
     }
 
-    fn with(scenario: &Scenario, session: Box<dyn Session>) -> Runner {
+    fn with(scenario: &Scenario, mut session: Box<dyn Session>) -> Runner {
+        session.watch_actions();
         let expects = scenario.expects.iter().cloned();
         let expects = expects.map(|expect| Pending { expect, state: State::Open(None) }).collect();
-        let until = scenario.until;
-        let mut runner = Runner { until, session, expects, looks: 0, stopped: None };
+        let scenario = scenario.clone();
+        let mut runner = Runner { scenario, session, expects, looks: 0, stopped: None };
         runner.look();
         runner
     }
@@ -196,7 +202,7 @@ impl Runner {
         if self.stopped.is_some() {
             return false;
         }
-        let next = self.session.next_at().filter(|&at| at <= self.until);
+        let next = self.session.next_at().filter(|&at| at <= self.scenario.until);
         // Clocks change between events, so a fact about a time is judged at that very time.
         while let Some(at) = self.next_named_time().filter(|at| next.is_none_or(|next| *at < next))
         {
@@ -231,7 +237,7 @@ impl Runner {
         while self.step() {}
         if self.stopped.is_none() {
             // No event is left: only time passes.
-            self.session.run_to(self.until, 1);
+            self.session.run_to(self.scenario.until, 1);
         }
         let verdicts = self.session.full_verdicts();
         let outcomes = self.expects.iter().map(|pending| self.outcome(pending, &verdicts, limits));
@@ -250,14 +256,24 @@ impl Runner {
             Expectation::Holds(place) if !verdicts[place].broken() => {
                 Some((expect.line, verdicts[place].not_promised()?))
             }
+            Expectation::History(HistoryFact::Is(_)) if !self.has_answers() => {
+                Some((expect.line, "the history is undecided, because no call succeeded".into()))
+            }
             _ => None,
         });
-        FullReport { report, empty_expectations: empty.collect(), full_verdicts: verdicts }
+        let empty_expectations = empty.collect();
+        let idle_actions = idle::actions(&self.scenario, &*self.session);
+        FullReport { report, full_verdicts: verdicts, empty_expectations, idle_actions }
+    }
+
+    fn has_answers(&self) -> bool {
+        let calls = self.session.calls();
+        calls.iter().any(|call| matches!(call.outcome, session::Outcome::Done { .. }))
     }
 
     /// The first later time at which an open fact is to be judged, if there is one before the end.
     fn next_named_time(&mut self) -> Option<Time> {
-        let later = self.session.now() + 1..=self.until;
+        let later = self.session.now() + 1..=self.scenario.until;
         let times = open_facts(&mut self.expects).filter_map(|(when, ..)| match when {
             When::At(at) | When::During(at, _) => Some(at),
             _ => None,
@@ -278,11 +294,11 @@ impl Runner {
     /// Decides the expectations about times before `next`, the time of the next event.
     fn settle(&mut self, next: Time) {
         let Position { step, at: now } = Position::of(&*self.session);
-        let passed = |at: Time| Position { step, at: at.min(self.until) };
+        let passed = |at: Time| Position { step, at: at.min(self.scenario.until) };
         let scene = Scene::new(&*self.session);
         for (when, fact, state) in open_facts(&mut self.expects) {
             if matches!(fact, Fact::Load(fact) if fact.recent) {
-                for at in slice_ends(now).take_while(|&at| at < next && at <= self.until) {
+                for at in slice_ends(now).take_while(|&at| at < next && at <= self.scenario.until) {
                     if matches!(state, State::Open(_)) {
                         state.follow(when, passed(at), || scene.judge_at(fact, at));
                     }
@@ -352,6 +368,8 @@ impl Runner {
                     (None, Some(why.to_string()))
                 }
             },
+            // Nothing contradicts the model, and `empty_expectations` says that nothing confirms it.
+            Expectation::History(HistoryFact::Is(_)) if !self.has_answers() => (Some(end), None),
             Expectation::History(fact) => {
                 let judgement = self.judge(*fact, limits);
                 let holds = match fact {

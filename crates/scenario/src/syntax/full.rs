@@ -22,7 +22,6 @@ use interleave_sim::session::{Session, Watch};
 /// | `stage`, `poster` | the pictures on the stage, and the time of the preview |
 /// | `beside`, `lanes()`, `lane_titles()` | a second run on the same clock; both runs; their names |
 /// | `names()` | the names of the nodes |
-/// | `warnings()` | the settings that cannot work, one sentence each |
 ///
 /// A function that takes a `&Scenario` accepts a reference to this type.
 #[derive(Clone)]

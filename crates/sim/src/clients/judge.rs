@@ -80,7 +80,9 @@ fn check<S: Service>(
     // Which checker the service needs is a constant, so the compiler leaves the other one out. It
     // would keep both if this were one `async fn`.
     match S::INFO.promise {
-        _ if S::INFO.ops.is_empty() => Box::pin(async move { Judgement::of_nothing(promise) }),
+        _ if S::INFO.ops.is_empty() || !has_answer(&clients) => {
+            Box::pin(async move { Judgement::without_answers(promise) })
+        }
         Consistency::Linearizable => Box::pin(async move {
             let calls = sent(&clients);
             let mut judgement = operations(&calls, promise, names, fault_free, limits).await;
@@ -93,6 +95,11 @@ fn check<S: Service>(
             Judgement::of_transactions(&history, &report, promise)
         }),
     }
+}
+
+fn has_answer<S: Service>(clients: &[Rc<Caller<S>>]) -> bool {
+    let mut calls = clients.iter().flat_map(|caller| caller.client.calls().iter());
+    calls.any(|call| matches!(call.ending, Ending::Done(..)))
 }
 
 /// The calls that were sent: client, index and record.

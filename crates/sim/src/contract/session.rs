@@ -10,6 +10,7 @@ use super::rules::RuleGroup;
 use crate::description::action::{Action, MessageRef};
 use crate::description::command::{TextField, Verb};
 use crate::description::full_verdict::FullVerdict;
+use crate::description::idle_action::IdleAction;
 use crate::description::info::{Info, MarkKind};
 use crate::description::outlook::Outlook;
 #[doc(hidden)]
@@ -312,6 +313,16 @@ pub trait Session {
     /// Lets [`notes_reached`](Session::notes_reached) count from the current position on, and begins
     /// to look for [`repeated`](Session::repeated) messages of these kinds.
     fn listen(&mut self, _kinds: &'static [&'static str]) {}
+
+    /// Begins to collect the [`idle_actions`](Session::idle_actions) of a run that only moves forward.
+    #[doc(hidden)]
+    fn watch_actions(&mut self) {}
+
+    /// The actions that have changed nothing since then, in the order of the script.
+    #[doc(hidden)]
+    fn idle_actions(&self) -> Vec<IdleAction> {
+        Vec::new()
+    }
 
     /// The kind of a message that has crossed one link twice with the same contents since then.
     fn repeated(&self) -> Option<&'static str> {

@@ -6,9 +6,13 @@
 //! A property that the run does not promise is *waived*. It gets no finding, and counts again when
 //! its condition returns. If it failed meanwhile, it never again reads as holding.
 //!
+//! A lost disk can take the evidence of a violation with it. So a property that needs disks is not
+//! promised after one, but is still checked, and a violation that is found counts.
+//!
 //! A `Sometimes` property can detect a fact that is true of all servers although none knows it,
 //! such as a chosen value. The first event that reaches it says so, and has a mark on the scrubber.
 
+use super::full_verdict::LOST_DISK;
 use super::info::{Info, PropertyInfo, PropertyKind};
 use super::keys::Key;
 use interleave_model::types::{NodeId, Time};
@@ -32,6 +36,8 @@ struct Waiver {
     now: Option<&'static str>,
     /// The reason at the first time at which it failed without being promised.
     used: Option<&'static str>,
+    /// True once a disk is lost that it needs.
+    lacks_disk: bool,
 }
 
 /// When a property was first violated or reached, and why.
@@ -87,8 +93,8 @@ impl Verdicts {
 
     /// Why the property of that index is not promised, unless it was violated while it was.
     pub(crate) fn waiver(&self, slot: usize) -> Option<&'static str> {
-        let Waiver { now, used } = self.waivers[slot];
-        used.or(now).filter(|_| self.found[slot].is_none())
+        let Waiver { now, used, lacks_disk } = self.waivers[slot];
+        used.or(now).or(lacks_disk.then_some(LOST_DISK)).filter(|_| self.found[slot].is_none())
     }
 
     /// Returns true if the property of that index has failed while it was not promised.
@@ -131,7 +137,7 @@ impl Verdicts {
 
     /// Returns true if a report on the property of that index becomes its finding.
     fn is_open(&mut self, slot: usize) -> bool {
-        let Waiver { now, used } = &mut self.waivers[slot];
+        let Waiver { now, used, .. } = &mut self.waivers[slot];
         *used = used.or(*now);
         now.is_none() && self.found[slot].is_none()
     }
@@ -163,6 +169,14 @@ impl Verdicts {
     /// Lets later violations name a fault that no property tolerates.
     pub(crate) fn excuse(&mut self, fault: String) {
         self.excuse.get_or_insert(fault);
+    }
+
+    /// Gives up the `always` properties that need disks: those with these ids, or all.
+    pub(crate) fn lose_disk(&mut self, needs_disks: Option<&[&str]>) {
+        for (property, waiver) in self.properties.iter().zip(&mut self.waivers) {
+            waiver.lacks_disk = property.kind == PropertyKind::Always
+                && needs_disks.is_none_or(|ids| ids.contains(&property.id));
+        }
     }
 
     /// Sets the step that is checked next.

@@ -166,10 +166,11 @@ impl Cluster {
         }
     }
 
-    /// Executes a command at a server. If nothing comes of it, the trace says so.
-    pub(super) fn command(&mut self, node: NodeId, command: &Command, record: &mut Record) {
-        let told = |record: &Record| record.sent.len() + record.notes.len();
-        let before = record.on.then(|| (self.engine.boxed(), told(record), self.due_times(node)));
+    /// Executes a command at a server. Returns true if the record is on and nothing came of the
+    /// command. A note then says why: the server's own, or one of the kernel.
+    pub(super) fn command(&mut self, node: NodeId, command: &Command, record: &mut Record) -> bool {
+        let (sent, notes) = (record.sent.len(), record.notes.len());
+        let before = record.on.then(|| (self.engine.boxed(), self.due_times(node)));
         self.engine.command(&mut self.world, node, command, record);
 
         let (names, up) = (self.world.names(), &self.world.core.up);
@@ -178,15 +179,16 @@ impl Cluster {
             engine.hash(up, &mut digest);
             (digest.value(), engine.node_view(node, names))
         };
-        let is_idle = before.is_some_and(|(engine, said, timers)| {
-            (said, timers) == (told(record), self.due_times(node))
+        let is_idle = before.is_some_and(|(engine, timers)| {
+            (sent, timers) == (record.sent.len(), self.due_times(node))
                 && self.world.switched_off.is_empty()
                 && state(&*engine) == state(&*self.engine)
         });
-        if is_idle {
+        if is_idle && notes == record.notes.len() {
             let text = format!("{} has nothing to do for `{}` now", names.name(node), command.id);
             record.note("unchanged", text);
         }
+        is_idle
     }
 
     fn due_times(&self, node: NodeId) -> Vec<(TimerTag, Time)> {
@@ -236,6 +238,7 @@ impl Cluster {
             self.world
                 .verdicts
                 .excuse(format!("{name} lost its disk, which the properties assume never happens"));
+            self.world.verdicts.lose_disk(self.engine.needs_disks());
         }
         self.engine.wipe(&mut self.world, node);
         self.restart(node, record);

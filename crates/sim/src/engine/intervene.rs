@@ -228,10 +228,7 @@ pub fn perform(cluster: &mut Cluster, action: &Action, record: &mut Record) -> A
         Action::Hold(a, b, way) => {
             on_links(cluster, a, b, *way, |c, from, to| c.world.core.set_held(from, to, true))
         }
-        Action::Release(a, b, way) => on_links(cluster, a, b, *way, |c, from, to| {
-            c.world.core.set_cut(from, to, false);
-            c.world.core.set_held(from, to, false);
-        }),
+        Action::Release(a, b, way) => release(cluster, a, b, *way),
         Action::Heal => {
             heal(cluster);
             Ok(())
@@ -437,7 +434,7 @@ fn send_command(
     let nodes = servers(cluster, target)?;
     record.node = single(&nodes);
     let mut why = None;
-    let mut told = false;
+    let (mut told, mut is_idle) = (false, true);
     for node in nodes {
         let core = &cluster.world.core;
         if !core.up[node.index()] || core.nodes[node.index()].paused {
@@ -448,11 +445,14 @@ fn send_command(
         match read_command(cluster, &Target::Node(node), words) {
             Ok(command) => {
                 cluster.world.tick(node, None);
-                cluster.command(node, &command, record);
+                is_idle &= cluster.command(node, &command, record);
                 told = true;
             }
             Err(error) => why = Some(error),
         }
+    }
+    if is_idle && let Some(refusal) = record.notes.first() {
+        cluster.world.record_idle_action(&refusal.plain, &record.notes);
     }
     why.filter(|_| !told).map_or(Ok(()), Err)
 }
@@ -577,8 +577,28 @@ fn partition(cluster: &mut Cluster, sides: &[Vec<Target>]) -> ActionResult {
     Ok(())
 }
 
+fn is_blocked(cluster: &Cluster, (from, to): (NodeId, NodeId)) -> bool {
+    let link = cluster.world.core.network.link(from, to);
+    link.cut || link.held
+}
+
+fn release(cluster: &mut Cluster, a: &Target, b: &Target, way: Direction) -> ActionResult {
+    let links = links(cluster, a, b, way)?;
+    if !links.iter().any(|link| is_blocked(cluster, *link)) {
+        cluster.world.record_idle_action("the link is neither cut nor held", &[]);
+    }
+    for (from, to) in links {
+        cluster.world.core.set_cut(from, to, false);
+        cluster.world.core.set_held(from, to, false);
+    }
+    Ok(())
+}
+
 fn heal(cluster: &mut Cluster) {
     let names = cluster.world.core.names;
+    if !names.all().any(|from| names.all().any(|to| is_blocked(cluster, (from, to)))) {
+        cluster.world.record_idle_action("no link is cut or held", &[]);
+    }
     for from in names.all() {
         for to in names.all() {
             cluster.world.core.set_cut(from, to, false);
@@ -668,7 +688,8 @@ fn add_rule(cluster: &mut Cluster, rule: &Rule) -> ActionResult {
     let number = |name| world.kind_of(name).or_else(|| world.named_kinds.add(name));
     let kind = rule.kind.as_deref().map(number);
     let kind = kind.map(|it| it.ok_or("the run has too many types of message")).transpose()?;
-    let rule = ActiveRule { until: rule.until, effect: rule.effect, from, to, kind };
+    let number = world.script_done;
+    let rule = ActiveRule { number, until: rule.until, effect: rule.effect, from, to, kind };
     cluster.world.core.network.add_rule(rule);
     Ok(())
 }

@@ -100,6 +100,11 @@ pub trait Engine: Any {
     /// See [`Protocol::COUNTS_LOST_DISKS`].
     fn counts_lost_disks(&self) -> bool;
 
+    /// See [`Protocol::NEEDS_DISKS`].
+    fn needs_disks(&self) -> Option<&'static [&'static str]> {
+        None
+    }
+
     /// Erases the stable storage of a crashed server.
     fn wipe(&mut self, world: &mut World, node: NodeId);
 
@@ -535,6 +540,10 @@ impl<P: Protocol> Engine for Shell<P> {
 
     fn counts_lost_disks(&self) -> bool {
         P::COUNTS_LOST_DISKS
+    }
+
+    fn needs_disks(&self) -> Option<&'static [&'static str]> {
+        P::NEEDS_DISKS
     }
 
     fn wipe(&mut self, world: &mut World, node: NodeId) {

@@ -14,6 +14,8 @@ pub struct Network {
     nodes: u32,
     links: Box<[Link]>,
     rules: Vec<ActiveRule>,
+    /// The [`ActiveRule::number`] of each rule that no message has matched.
+    unmatched: Vec<usize>,
     regions: Arc<[Region]>,
 }
 
@@ -39,6 +41,8 @@ pub struct Link {
 /// An active rule for messages that match.
 #[derive(Clone, Debug)]
 pub struct ActiveRule {
+    /// The number of its action in the script, from 1.
+    pub number: usize,
     /// When it ends.
     pub until: Time,
     /// The effect on matching messages.
@@ -110,7 +114,7 @@ impl Network {
                 last_due: 0,
             })
             .collect();
-        Network { nodes, links, rules: Vec::new(), regions: Arc::default() }
+        Network { nodes, links, rules: Vec::new(), unmatched: Vec::new(), regions: Arc::default() }
     }
 
     /// Gives the links between regions their delays.
@@ -185,7 +189,13 @@ impl Network {
 
     /// Activates a rule.
     pub fn add_rule(&mut self, rule: ActiveRule) {
+        self.unmatched.push(rule.number);
         self.rules.push(rule);
+    }
+
+    /// The [`ActiveRule::number`] of each rule that no message has matched so far.
+    pub(crate) fn unmatched_rules(&self) -> &[usize] {
+        &self.unmatched
     }
 
     /// Decides whether and when a message arrives. Every message draws the same number of random values from its
@@ -229,8 +239,11 @@ impl Network {
             let fits = rule.from >> from.0 & 1 == 1
                 && rule.to >> to.0 & 1 == 1
                 && rule.kind.is_none_or(|only| super::kinds::selects(only, kind));
+            if !fits {
+                continue;
+            }
+            self.unmatched.retain(|number| *number != rule.number);
             match rule.effect {
-                _ if !fits => {}
                 RuleEffect::Drop => dropped = true,
                 RuleEffect::Duplicate => doubled = true,
                 RuleEffect::Delay(by) => extra += by,
@@ -350,7 +363,14 @@ mod tests {
         let delivery = |effects: &[RuleEffect], now| {
             let mut net = network(LinkConditions::default());
             for (until, &effect) in (1..).zip(effects) {
-                net.add_rule(ActiveRule { until, effect, from: 0b01, to: 0b10, kind: None });
+                net.add_rule(ActiveRule {
+                    number: 1,
+                    until,
+                    effect,
+                    from: 0b01,
+                    to: 0b10,
+                    kind: None,
+                });
             }
             net.decide(A, B, 0, now)
         };
@@ -406,6 +426,7 @@ mod tests {
     fn a_rule_applies_to_matching_messages_until_it_ends() {
         let mut net = network(LinkConditions::default());
         net.add_rule(ActiveRule {
+            number: 1,
             until: 100,
             effect: RuleEffect::Drop,
             from: 1,

@@ -16,6 +16,7 @@ use super::repeats::Repeats;
 use super::trace::{EventKind, Note, Sent, Stamp};
 use super::users::{self, Pool};
 use crate::basics::digest::Digest;
+use crate::description::idle_action::IdleAction;
 use crate::description::info::{Info, MarkKind, PropertyKind};
 use crate::description::load::Fate;
 use crate::description::load::USUAL_SIZE;
@@ -41,6 +42,8 @@ pub struct World {
     pub notes_reached: u128,
     /// `None` unless fuzzing looks for repeated messages.
     pub(crate) repeats: Option<Box<Repeats>>,
+    /// The actions that have changed nothing; `None` unless somebody collects them.
+    pub(crate) idle_actions: Option<Vec<IdleAction>>,
     /// What the run records and checks.
     pub watch: Watch,
     /// The digest of all that has happened.
@@ -142,6 +145,7 @@ impl World {
             script_done: 0,
             notes_reached: 0,
             repeats: None,
+            idle_actions: None,
             watch,
             digest: Digest::default(),
             switched_off: Vec::new(),
@@ -213,6 +217,17 @@ impl World {
         if let Some(traffic) = &mut self.traffic {
             change(&mut traffic.gauges[server.index()], self.core.now);
         }
+    }
+
+    /// Records that the current action has changed nothing. `notes` are the servers' refusals.
+    pub(crate) fn record_idle_action(&mut self, why: &str, notes: &[Note]) {
+        let Some(actions) = &mut self.idle_actions else { return };
+        actions.push(IdleAction {
+            place: self.script_done - 1,
+            at: self.core.now,
+            why: why.trim_end_matches('.').to_string(),
+            notes: notes.iter().map(|note| note.id).collect(),
+        });
     }
 
     /// Node names.

@@ -26,6 +26,7 @@ use crate::contract::session::{
 use crate::description::action::{Action, MessageRef, Moment, Scheduled};
 use crate::description::command::{TextField, Verb};
 use crate::description::full_verdict::{FullVerdict, WITHOUT_KEYS, is_promised};
+use crate::description::idle_action::IdleAction;
 use crate::description::info::{Info, MarkKind, PropertyKind};
 use crate::description::load::Slowdown;
 use crate::description::outlook::Outlook;
@@ -259,7 +260,17 @@ impl Run {
         live.world.digest.word(3 << 32 | live.world.script_done as u64);
         let action = &self.setup.script[live.world.script_done].action;
         live.world.script_done += 1;
-        let no_effect = intervene::perform(live, action, record).err();
+        // Only a record shows whether a server has refused a command, and why.
+        let is_watched =
+            live.world.idle_actions.is_some() && matches!(action, Action::Command { .. });
+        let no_effect = if is_watched && !record.on {
+            intervene::perform(live, action, &mut Record { on: true, ..Record::default() }).err()
+        } else {
+            intervene::perform(live, action, record).err()
+        };
+        if let Some(why) = &no_effect {
+            live.world.record_idle_action(why, &[]);
+        }
         live.world.digest.word(u64::from(no_effect.is_some()));
         let core = &mut live.world.core;
         core.disturbed_until = core.disturbed_until.max(quiet::disturbs_until(action, at));
@@ -794,6 +805,21 @@ impl Session for Run {
     fn listen(&mut self, kinds: &'static [&'static str]) {
         (self.notes_reached, self.live.world.notes_reached) = (0, 0);
         self.live.world.repeats = Some(Box::new(Repeats::new(kinds)));
+    }
+
+    fn watch_actions(&mut self) {
+        self.live.world.idle_actions.get_or_insert_default();
+    }
+
+    fn idle_actions(&self) -> Vec<IdleAction> {
+        let Some(mut actions) = self.live.world.idle_actions.clone() else { return Vec::new() };
+        for number in self.live.world.core.network.unmatched_rules() {
+            let (place, why) = (number - 1, "no such message is sent in that time".to_string());
+            let at = self.setup.script[place].moment.at;
+            let before = actions.partition_point(|other| other.place < place);
+            actions.insert(before, IdleAction { place, at, why, notes: Vec::new() });
+        }
+        actions
     }
 
     fn repeated(&self) -> Option<&'static str> {

@@ -226,10 +226,7 @@ impl Examination {
         if self.recording.has_success() {
             return check(self);
         }
-        let explanation =
-            vec!["Undecided: no call succeeded, so there is nothing to check.".into()];
-        let empty = Judgement::of_nothing(self.promise);
-        let judgement = Judgement { kept: None, needs_calls: true, explanation, ..empty };
+        let judgement = Judgement::without_answers(self.promise);
         Box::pin(async move {
             self.announce(Promised { judgement, calls: Vec::new(), report: None }).await;
             Others::default()

@@ -159,6 +159,7 @@ impl Protocol for InSyncReplicas {
     const NEEDS: &'static [Need] = &[
         Need::one_of(Flaw::SequenceUnchecked.id(), Param::ACKS.name, &["all"]),
         Need::on(Flaw::SequenceUnchecked.id(), Param::IDEMPOTENCE.name),
+        Need::one_of(Param::IDEMPOTENCE.name, Param::ACKS.name, &["all"]),
     ];
     type State = State;
     type Msg = Msg;

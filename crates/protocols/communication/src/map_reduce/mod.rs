@@ -54,6 +54,7 @@ use interleave_blocks::warnings::unless_longer;
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
 use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel};
+use interleave_sim::Need;
 use interleave_sim::command::{Command, TextField};
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
@@ -120,6 +121,7 @@ impl Protocol for MapReduce {
         &["progress", "maps", "backup", "output", "sum", "doubled", "work"];
     const HAS_SERVICE_TIME: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::WorkerFailed.id()];
+    const NEEDS: &'static [Need] = &[Need::on(Param::PATIENCE.name, Param::BACKUPS.name)];
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

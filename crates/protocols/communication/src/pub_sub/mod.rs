@@ -206,11 +206,13 @@ impl Protocol for PubSub {
         Note::Expired.id(),
         Note::Reconnected.id(),
     ];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     const NEEDS: &'static [Need] = &[
         Need::one_of(Flaw::IdForgotten.id(), Param::QOS.name, &["2"]),
         Need::one_of(Flaw::PublishAfterRelease.id(), Param::QOS.name, &["2"]),
         Need::one_of(Flaw::RequeuedAtBack.id(), Param::QOS.name, &["1", "2"]),
         Need::one_of(Flaw::RequeuedAtBack.id(), Param::SUBSCRIBER_QOS.name, &["1", "2"]),
+        Need::one_of(Param::SUBSCRIBER_QOS.name, Param::QOS.name, &["1", "2"]),
     ];
     type State = State;
     type Msg = Msg;

@@ -128,12 +128,18 @@ impl Protocol for ReliableLink {
     const ENTRANCE: Option<NodeId> = Some(SENDER);
     const HAS_TIMEOUTS: bool = false;
     const ALARMS: &'static [&'static str] = &[Note::TimedOut.id(), Note::Duplicate.id()];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     const NEEDS: &'static [Need] = &[
         Need::above_one(Flaw::EarlyDelivered.id(), Param::WINDOW.name),
         Need::above_one(Flaw::AckHighest.id(), Param::WINDOW.name),
         Need::on(Flaw::DuplicatesDelivered.id(), Param::ACKS.name),
         Need::on(Flaw::EarlyDelivered.id(), Param::ACKS.name),
         Need::on(Flaw::AckHighest.id(), Param::ACKS.name),
+        Need::on(Param::WINDOW.name, Param::ACKS.name),
+        Need::on(Param::ADAPTIVE.name, Param::ACKS.name),
+        Need::on(Param::TIMEOUT.name, Param::ACKS.name),
+        Need::on(Param::FLOOR.name, Param::ACKS.name),
+        Need::on(Param::FLOOR.name, Param::ADAPTIVE.name),
     ];
     type State = State;
     type Msg = Msg;

@@ -166,6 +166,7 @@ impl Protocol for Rpc {
     const ENTRANCE: Option<NodeId> = Some(CALLER);
     const HAS_SERVICE_TIME: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::Retried.id(), Note::GaveUp.id()];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     const NEEDS: &'static [Need] = &[
         Need::one_of(Flaw::RememberedWhenDone.id(), Param::AT_MOST_ONCE.name, &["at_most_once"]),
         Need::one_of(Flaw::RestartUnnoticed.id(), Param::AT_MOST_ONCE.name, &["at_most_once"]),

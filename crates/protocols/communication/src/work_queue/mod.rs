@@ -170,8 +170,12 @@ impl Protocol for WorkQueue {
     const ALARMS: &'static [&'static str] =
         &[Note::AlreadyStored.id(), Note::VisibleAgain.id(), Note::RequestExpired.id()];
     const SENT_ONCE: &'static [&'static str] = &["Send"];
-    const NEEDS: &'static [Need] =
-        &[Need::one_of(Flaw::DeletedOnFailure.id(), Param::ACK_AFTER_WORK.name, &["after"])];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
+    const NEEDS: &'static [Need] = &[
+        Need::one_of(Flaw::DeletedOnFailure.id(), Param::ACK_AFTER_WORK.name, &["after"]),
+        Need::one_of(Param::VISIBILITY.name, Param::ACK_AFTER_WORK.name, &["after"]),
+        Need::one_of(Param::MAX_RECEIVES.name, Param::ACK_AFTER_WORK.name, &["after"]),
+    ];
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

@@ -72,6 +72,7 @@ use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
 use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel};
+use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::protocol::{Cx, Dashboard, Protocol, Servers, TimerTag};
@@ -119,6 +120,8 @@ impl Protocol for BenOr {
     const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] = &["value", "heard", "outcome", "pending", "plan"];
     const SENT_ONCE: &'static [&'static str] = &["Report", "Proposal"];
+    const NEEDS: &'static [Need] =
+        &[Need::one_of(Param::PATIENCE.name, Param::SCHEDULER.name, &["search"])];
     type State = State;
     type Msg = Wire<Body>;
     type Service = Nothing;

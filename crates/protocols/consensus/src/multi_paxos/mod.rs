@@ -73,6 +73,7 @@ use interleave_model::spec::{KeyValue, KeyValueOp};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
 use interleave_sim::Demand;
+use interleave_sim::Need;
 use interleave_sim::action::Action;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::load::size_with;
@@ -271,6 +272,7 @@ impl Protocol for MultiPaxos {
     const RATES: &'static [u32] = interleave_sim::load::HIGH_RATES;
     const ALARMS: &'static [&'static str] = &[Note::BecameCandidate.id()];
     const SENT_ONCE: &'static [&'static str] = &["Prepare", "Accept"];
+    const NEEDS: &'static [Need] = &[Need::load(Param::BUNDLE.name)];
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;

@@ -339,7 +339,7 @@ impl Protocol for Pbft {
         node: NodeId,
         verdicts: &mut Verdicts,
     ) {
-        monitor.observe(servers, node, verdicts);
+        monitor.observe(self.f(), servers, node, verdicts);
     }
 
     fn tolerates_action(params: &Params, action: &Action) -> bool {

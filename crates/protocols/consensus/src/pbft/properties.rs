@@ -18,6 +18,8 @@ use interleave_sim::verdict::Verdicts;
 pub struct Monitor {
     /// How many sequence numbers each replica had executed when it was last observed.
     seen: BTreeMap<NodeId, u64>,
+    /// The replicas that have lost their disks, and how many they must execute to make up for it.
+    lost: BTreeMap<NodeId, u64>,
     /// For each sequence number, the first honest replica that executed it, and its request.
     executed: Chunks<(NodeId, Command)>,
     /// A single server that executes these requests. Its sessions have the right answers.
@@ -29,6 +31,7 @@ pub struct Monitor {
 impl Monitor {
     pub(super) fn observe(
         &mut self,
+        f: u32,
         servers: &Servers<'_, Pbft>,
         node: NodeId,
         verdicts: &mut Verdicts,
@@ -36,6 +39,7 @@ impl Monitor {
         match &*servers.states[node.index()] {
             State::Proxy(proxy) => self.answers(proxy, node, servers, verdicts),
             State::Replica(replica) if replica.is_honest() => {
+                self.count_lost_disks(replica, f, verdicts);
                 self.agreement(replica, servers.names, verdicts);
                 if replica.view > 0 && replica.is_active {
                     verdicts.report(Property::ViewChanged, &[node], || {
@@ -44,6 +48,21 @@ impl Monitor {
                 }
             }
             State::Replica(_) => {}
+        }
+    }
+
+    /// A replica that has lost what it had executed is one of the f faulty ones, until it has caught up.
+    fn count_lost_disks(&mut self, replica: &Replica, f: u32, verdicts: &mut Verdicts) {
+        let (node, executed) = (replica.me, replica.log.len());
+        if self.seen.get(&node).is_some_and(|before| executed < *before) {
+            self.lost.insert(node, self.executed.len());
+        }
+        self.lost.retain(|other, due| *other != node || executed < *due);
+        if self.lost.len() > f as usize {
+            for property in [Property::Agreement, Property::TrueAnswers] {
+                verdicts
+                    .allow_breach(property, "more than f replicas had lost their disks at once");
+            }
         }
     }
 

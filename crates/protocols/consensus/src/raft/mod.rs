@@ -210,6 +210,7 @@ impl Protocol for Raft {
         Need::one_of(Flaw::DirectSwitch.id(), Param::CHANGES.name, &["single", "joint"]),
         Need::one_of(Flaw::ChangeBeforeCommit.id(), Param::CHANGES.name, &["single", "joint"]),
         Need::above_zero(Flaw::SnapshotWithoutSessions.id(), Param::SNAPSHOT.name),
+        Need::one_of(Param::MAX_DRIFT.name, Param::READS.name, &["lease"]),
     ];
     const NODE_LISTS: &'static [&'static str] = &["voters", "voted_for"];
     type State = State;

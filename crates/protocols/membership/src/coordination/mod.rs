@@ -167,6 +167,7 @@ impl Protocol for Coordination {
     const TOPICS: &'static [&'static str] =
         &["nodes", "sessions", "woken", "own_node", "watch", "queue", "belief"];
     const ALARMS: &'static [&'static str] = &[Note::Expired.id(), Note::SessionOver.id()];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

@@ -50,6 +50,7 @@ use interleave_model::spec::Nothing;
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Arrangement, Board, Card, MessageView, NodeView, Panel, Value};
 use interleave_sim::Demand;
+use interleave_sim::Need;
 use interleave_sim::declare::Unhashed;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
@@ -138,6 +139,13 @@ impl Protocol for Detectors {
     const TOPICS: &'static [&'static str] =
         &["opinion", "patience", "mistakes", "silence", "restarts"];
     const ALARMS: &'static [&'static str] = &[Note::Suspected.id()];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
+    const NEEDS: &'static [Need] = &[
+        Need::one_of(Param::TIMEOUT.name, Param::ACCRUAL.name, &["timeout"]),
+        Need::one_of(Param::THRESHOLD.name, Param::ACCRUAL.name, &["phi"]),
+        Need::one_of(Param::WINDOW.name, Param::ACCRUAL.name, &["phi"]),
+        Need::one_of(Param::DEVIATION.name, Param::ACCRUAL.name, &["phi"]),
+    ];
     type State = State;
     type Msg = Heartbeat;
     type Service = Nothing;

@@ -166,10 +166,12 @@ impl Protocol for Election {
     const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] = &["number", "doing", "route", "result"];
     const ALARMS: &'static [&'static str] = &[Note::LeaderSilent.id(), Note::Deposed.id()];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     const NEEDS: &'static [Need] = &[
         Need::one_of(Flaw::AnswerIgnored.id(), Param::RING.name, &["bully"]),
         Need::one_of(Flaw::AnswerOnly.id(), Param::RING.name, &["bully"]),
         Need::one_of(Flaw::SmallerPassedOn.id(), Param::RING.name, &["ring"]),
+        Need::one_of(Param::ANSWER.name, Param::RING.name, &["bully"]),
     ];
     type State = State;
     type Msg = Msg;

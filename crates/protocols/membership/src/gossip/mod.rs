@@ -49,6 +49,7 @@ pub use properties::Seen;
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel};
+use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::command::FreshCommand;
 use interleave_sim::declare::Unhashed;
@@ -148,6 +149,8 @@ impl Protocol for Gossip {
     const TOPICS: &'static [&'static str] = &["news", "source"];
     const FRESH_COMMAND: Option<FreshCommand> =
         Some(FreshCommand::new(NodeId(0), &["publish"], &[Note::Learned.id()]));
+    const NEEDS: &'static [Need] =
+        &[Need::one_of(Param::LOSE_INTEREST.name, Param::STYLE.name, &["rumour"])];
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

@@ -44,7 +44,7 @@ mod tests;
 mod view;
 mod worker;
 
-use info::{Flaw, Note, Param};
+use info::{Flaw, Note, Param, Property};
 pub use properties::Leases;
 use service::LockService;
 use storage::Storage;
@@ -55,6 +55,7 @@ use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel};
 use interleave_sim::Demand;
+use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::command::FreshCommand;
 use interleave_sim::info::{Info, Knob, Params};
@@ -153,6 +154,8 @@ impl Protocol for Locks {
     const FRESH_COMMAND: Option<FreshCommand> =
         Some(FreshCommand::new(NodeId(2), &["update"], &[Note::Written.id()]));
     const SENT_ONCE: &'static [&'static str] = &["Read", "Write"];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[Property::NoLostUpdate.id()]);
+    const NEEDS: &'static [Need] = &[Need::on(Param::REST.name, Param::SPONTANEOUS.name)];
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

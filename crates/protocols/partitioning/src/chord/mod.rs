@@ -149,11 +149,13 @@ impl Protocol for Chord {
     const ALARMS: &'static [&'static str] = &[Note::HopFailed.id(), Note::SuccessorFailed.id()];
     const FRESH_COMMAND: Option<FreshCommand> =
         Some(FreshCommand::new(NodeId(0), &["lookup", "1"], &[Note::Found.id()]));
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     const NEEDS: &'static [Need] = &[
         Need::above_one(Flaw::NoSuccessorList.id(), Param::SUCCESSORS.name),
         Need::one_of(Flaw::NoSuccessorList.id(), Param::CENTRAL_ROUTING.name, &["fingers"]),
         Need::one_of(Flaw::AnySuccessor.id(), Param::CENTRAL_ROUTING.name, &["fingers"]),
         Need::one_of(Flaw::OpenInterval.id(), Param::CENTRAL_ROUTING.name, &["fingers"]),
+        Need::one_of(Param::SUCCESSORS.name, Param::CENTRAL_ROUTING.name, &["fingers"]),
     ];
     type State = State;
     type Msg = Msg;

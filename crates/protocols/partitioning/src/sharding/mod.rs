@@ -173,8 +173,10 @@ impl Protocol for Sharding {
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::WrongShard.id()];
     const SENT_ONCE: &'static [&'static str] = &["Execute", "Search", "Index"];
-    const NEEDS: &'static [Need] =
-        &[Need::one_of(Flaw::IndexWithoutVersions.id(), Param::GLOBAL_INDEX.name, &["global"])];
+    const NEEDS: &'static [Need] = &[
+        Need::one_of(Flaw::IndexWithoutVersions.id(), Param::GLOBAL_INDEX.name, &["global"]),
+        Need::load(Param::TRAFFIC.name),
+    ];
     type State = State;
     type Msg = Msg;
     type Service = Records;

@@ -149,6 +149,7 @@ impl Protocol for Crdt {
     const NEEDS: &'static [Need] = &[
         Need::one_of(Flaw::MergedTwice.id(), Param::SYNC_OPERATIONS.name, &["state"]),
         Need::one_of(Flaw::RemovedUnseen.id(), Param::SYNC_OPERATIONS.name, &["operations"]),
+        Need::one_of(Param::EVERY.name, Param::SYNC_OPERATIONS.name, &["state"]),
     ];
     const TOPICS: &'static [&'static str] =
         &["text", "total", "tags", "title", "kept", "waiting", "counts", "additions"];

@@ -74,6 +74,7 @@ use interleave_blocks::warnings::{self, ROUND_TRIP};
 use interleave_model::spec::{Consistency, KeyValue, KeyValueOp, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Span, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::load::size_with;
@@ -195,6 +196,11 @@ impl Protocol for PrimaryReplica {
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[info::Note::TakesOver.id()];
     const TOPICS: &'static [&'static str] = &["value", "waiting", "pending", "version", "token"];
+    const NEEDS: &'static [Need] = &[
+        Need::one_of(Param::CONFIRMATIONS.name, Param::REPLICATION.name, &["semi_synchronous"]),
+        Need::one_of(Param::PATIENCE.name, Param::AUTOMATIC_FAILOVER.name, &["automatic"])
+            .or_command("promote"),
+    ];
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;

@@ -171,6 +171,7 @@ impl Protocol for Balancing {
     const RATES: &'static [u32] = &[0, 5, 10, 20, 30, 50, 60, 75, 100, 150, 250, 500, 1_000];
     const HAS_SERVICE_TIME: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::QueueFull.id(), Note::GaveUp.id()];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     const NEEDS: &'static [Need] = &[
         Need::one_of(Flaw::CreditReset.id(), Param::POLICY.name, &["weighted"]).or_command("use"),
         Need::one_of(Flaw::HashModN.id(), Param::POLICY.name, &["hash"]).or_command("use"),

@@ -54,7 +54,7 @@ use super::users::{USERS, Users};
 use app::App;
 use cache::Cache;
 use database::Database;
-use info::{Flaw, Note, Param};
+use info::{Flaw, Note, Param, Property};
 use interleave_blocks::warnings::unless_longer;
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
@@ -123,11 +123,15 @@ impl Protocol for Caching {
     const HAS_SERVICE_TIME: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::CacheSilent.id(), Note::GaveUp.id()];
     const SENT_ONCE: &'static [&'static str] = &["Select", "Update"];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[Property::FreshReads.id()]);
     const NEEDS: &'static [Need] = &[
         Need::on(Flaw::LeaseSurvivesWrite.id(), Param::LEASES.name),
         Need::on(Flaw::LeaseSharesQuery.id(), Param::LEASES.name),
         Need::on(Flaw::LeaseSharesQuery.id(), Param::COALESCING.name),
         Need::above_zero(Flaw::TtlRenewed.id(), Param::TTL.name),
+        Need::load(Param::WRITES.name),
+        Need::one_of(Param::COALESCING.name, Param::LEASES.name, &["off"])
+            .or_on(Flaw::LeaseSharesQuery.id()),
     ];
     type State = State;
     type Msg = Msg;

@@ -155,6 +155,7 @@ impl Protocol for Design {
         Note::Restored.id(),
     ];
     const SENT_ONCE: &'static [&'static str] = &["Replicate"];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     type State = Node;
     type Msg = Msg;
     type Service = Nothing;

@@ -103,6 +103,7 @@ pub fn check(
         }
         (Own::Queue(queue), _) => {
             if queue.lost > 0 {
+                verdicts.allow_breach(Property::MessagesKept, "a queue has lost its disk");
                 verdicts.report(Property::AcknowledgedKept, &[node], || {
                     format!("{} has lost {}", name(), counted(queue.lost, "message"))
                 });

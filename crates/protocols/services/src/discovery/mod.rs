@@ -203,7 +203,14 @@ impl Protocol for Discovery {
     const ALARMS: &'static [&'static str] =
         &[Note::Expired.id(), Note::Unhealthy.id(), Note::Failed.id(), Note::Ejected.id()];
     const SENT_ONCE: &'static [&'static str] = &["Call"];
-    const NEEDS: &'static [Need] = &[Need::on(Flaw::NoPanicMode.id(), Param::PASSIVE.name)];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
+    const NEEDS: &'static [Need] = &[
+        Need::on(Flaw::NoPanicMode.id(), Param::PASSIVE.name),
+        Need::one_of(Param::PERIOD.name, Param::ACTIVE.name, &["shallow", "deep"]),
+        Need::one_of(Param::FAILURES.name, Param::ACTIVE.name, &["shallow", "deep"]),
+        Need::on(Param::ERRORS.name, Param::PASSIVE.name),
+        Need::on(Param::EJECTION.name, Param::PASSIVE.name),
+    ];
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

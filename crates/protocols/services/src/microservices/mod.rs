@@ -98,9 +98,13 @@ impl Protocol for Microservices {
     const ALARMS: &'static [&'static str] =
         &[info::Note::BreakerOpened.id(), info::Note::Dropped.id()];
     const SENT_ONCE: &'static [&'static str] = &["Call"];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     const NEEDS: &'static [Need] = &[
         Need::on(Flaw::PermitLeaked.id(), Param::BULKHEADS.name),
         Need::on(Flaw::DeadlineNotPassedOn.id(), Param::DEADLINES.name),
+        Need::on(Param::PERMITS.name, Param::BULKHEADS.name),
+        Need::on(Param::HEDGE.name, Param::HEDGING.name),
+        Need::above_zero(Param::BUDGET.name, Param::RETRIES.name).or_on(Param::HEDGING.name),
     ];
     const NODE_LISTS: &'static [&'static str] = &["calls"];
     type State = Node;

@@ -104,6 +104,7 @@ impl Protocol for Overload {
         info::Note::Shed.id(),
     ];
     const SENT_ONCE: &'static [&'static str] = &["Call"];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     const NEEDS: &'static [Need] = &[
         Need::on(Flaw::BudgetPerRequest.id(), Param::BUDGET.name),
         Need::above_zero(Flaw::BudgetPerRequest.id(), Param::RETRIES.name),
@@ -112,6 +113,14 @@ impl Protocol for Overload {
         Need::on(Flaw::TokensPileUp.id(), Param::RATE_LIMIT.name),
         Need::on(Flaw::RetriesNotShed.id(), Param::SHEDDING.name),
         Need::above_zero(Flaw::RetriesNotShed.id(), Param::RETRIES.name),
+        Need::above_zero(Param::BACKOFF.name, Param::RETRIES.name),
+        Need::above_zero(Param::WAIT.name, Param::RETRIES.name),
+        Need::above_zero(Param::BUDGET.name, Param::RETRIES.name),
+        Need::one_of(Param::WAIT.name, Param::BACKOFF.name, &["exponential", "jitter"]),
+        Need::on(Param::WINDOW.name, Param::BREAKER.name),
+        Need::on(Param::COOLDOWN.name, Param::BREAKER.name),
+        Need::on(Param::TRIALS.name, Param::BREAKER.name),
+        Need::on(Param::LIMIT.name, Param::RATE_LIMIT.name),
     ];
     type State = Node;
     type Msg = Msg;

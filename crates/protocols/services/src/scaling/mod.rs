@@ -213,6 +213,7 @@ impl Protocol for Scaling {
     const RATES: &'static [u32] = &[0, 1, 2, 5, 10, 15, 20, 30, 50, 100];
     const HAS_SERVICE_TIME: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::Incomplete.id()];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

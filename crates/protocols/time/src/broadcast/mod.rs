@@ -217,6 +217,7 @@ impl Protocol for Broadcast {
         Need::one_of(Flaw::CausesNotAwaited.id(), Param::ORDER.name, &["causal", "total"]),
         Need::one_of(Flaw::OrderNotAwaited.id(), Param::ORDER.name, &["total"]),
         Need::one_of(Flaw::RepeatedDelivered.id(), Param::ORDER.name, &["none"]),
+        Need::on(Param::EVERY.name, Param::SPONTANEOUS.name),
     ];
     type State = State;
     type Msg = Msg;

@@ -48,6 +48,7 @@ use interleave_blocks::reliable::{self, Reliable, Timers, Wire};
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::command::FreshCommand;
 use interleave_sim::info::{Info, Knob, Params};
@@ -79,6 +80,7 @@ impl Protocol for ChandyLamport {
     const FRESH_COMMAND: Option<FreshCommand> =
         Some(FreshCommand::new(NodeId(0), &["snapshot"], &[Note::Finished.id()]));
     const SENT_ONCE: &'static [&'static str] = &["Transfer", "Marker"];
+    const NEEDS: &'static [Need] = &[Need::on(Param::EVERY.name, Param::SPONTANEOUS.name)];
     type State = State;
     type Msg = Wire<Body>;
     type Service = Nothing;

@@ -57,6 +57,7 @@ use interleave_blocks::clocks::vector::Vector;
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark, Value};
+use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::declare::Unhashed;
 use interleave_sim::info::{Info, Knob, Params};
@@ -158,6 +159,7 @@ impl Protocol for Clocks {
     const KNOBS: &'static [Knob] = info::KNOBS;
     const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] = &["lamport", "vector", "hybrid"];
+    const NEEDS: &'static [Need] = &[Need::on(Param::EVERY.name, Param::SPONTANEOUS.name)];
     type State = State;
     type Msg = Message;
     type Service = Nothing;

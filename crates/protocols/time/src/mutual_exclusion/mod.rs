@@ -51,6 +51,7 @@ use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel, Value};
 use interleave_sim::Demand;
+use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::command::FreshCommand;
 use interleave_sim::info::{Info, Knob, Params};
@@ -158,6 +159,7 @@ impl Protocol for MutualExclusion {
     const FRESH_COMMAND: Option<FreshCommand> =
         Some(FreshCommand::new(NodeId(0), &["lock"], &[Note::Taken.id()]));
     const SENT_ONCE: &'static [&'static str] = &["RequestResource"];
+    const NEEDS: &'static [Need] = &[Need::on(Param::WANT.name, Param::SPONTANEOUS.name)];
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

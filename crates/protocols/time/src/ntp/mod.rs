@@ -100,8 +100,11 @@ impl Protocol for Ntp {
         &["error", "sync", "stopwatch", "reading", "interval", "ways"];
     const ALARMS: &'static [&'static str] =
         &[Note::Bogus.id(), Note::Outvoted.id(), Note::NoMajority.id()];
-    const NEEDS: &'static [Need] =
-        &[Need::above_one(Flaw::SourcesAveraged.id(), Param::SOURCES.name)];
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
+    const NEEDS: &'static [Need] = &[
+        Need::above_one(Flaw::SourcesAveraged.id(), Param::SOURCES.name),
+        Need::one_of(Param::SLEW.name, Param::CORRECTION.name, &["auto", "slew"]),
+    ];
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

@@ -50,7 +50,7 @@ mod shard;
 mod state;
 mod view;
 
-use info::{Flaw, Param};
+use info::{Flaw, Param, Property};
 use properties::History;
 use state::{Msg, State, Timer};
 
@@ -92,6 +92,8 @@ impl Protocol for TrueTime {
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[info::Note::LateTick.id()];
     const SENT_ONCE: &'static [&'static str] = &["ReadAt"];
+    const NEEDS_DISKS: Option<&'static [&'static str]> =
+        Some(&[Property::ExternalConsistency.id(), Property::PastIsFinal.id()]);
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;

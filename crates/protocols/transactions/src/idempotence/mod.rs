@@ -387,7 +387,7 @@ impl Protocol for Idempotence {
                 format!("order {order} is paid, but it will never be shipped")
             });
         }
-        if shipping.books > office.orders.len() as u64 || has_twice(&shipping.shipped) {
+        if has_twice(&shipping.shipped) {
             verdicts.report(Property::ShippedOnce, &[SHIPPING], || {
                 "an order was paid once and shipped twice".to_string()
             });

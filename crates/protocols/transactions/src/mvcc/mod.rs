@@ -180,6 +180,7 @@ impl Protocol for Mvcc {
                 "serializable_ssi",
             ],
         ),
+        Need::one_of(Param::WINNER.name, Param::LEVEL.name, &["snapshot", "serializable_ssi"]),
     ];
     type State = State;
     type Msg = Msg;

@@ -184,8 +184,10 @@ impl Protocol for Saga {
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::Repeated.id(), Note::GivesUp.id()];
     const SENT_ONCE: &'static [&'static str] = &["Do", "Undo", "Finished"];
-    const NEEDS: &'static [Need] =
-        &[Need::one_of(Flaw::UnknownStepUndone.id(), Param::CHOREOGRAPHED.name, &["orchestrated"])];
+    const NEEDS: &'static [Need] = &[
+        Need::one_of(Flaw::UnknownStepUndone.id(), Param::CHOREOGRAPHED.name, &["orchestrated"]),
+        Need::one_of(Param::ATTEMPTS.name, Param::CHOREOGRAPHED.name, &["orchestrated"]),
+    ];
     type State = State;
     type Msg = Msg;
     type Service = Bank;

@@ -319,7 +319,11 @@ pub trait Protocol: Clone + 'static {
     /// any that [`Protocol::tolerates_action`] allows. Otherwise they tolerate none, and a violation
     /// after one says so.
     const COUNTS_LOST_DISKS: bool = false;
-    /// The settings without which a flaw has no effect, because its feature is off.
+    /// Otherwise, the properties that no longer read as holding once a server has lost stored data,
+    /// because their checks may miss what went with it. They are then not promised, unless they are
+    /// violated. `None` stands for all.
+    const NEEDS_DISKS: Option<&'static [&'static str]> = None;
+    /// The settings without which a flaw or a parameter has no effect, because its feature is off.
     const NEEDS: &'static [Need] = &[];
     /// The request that a recovered cluster must complete, if it has neither clients nor an entrance.
     const FRESH_COMMAND: Option<FreshCommand> = None;

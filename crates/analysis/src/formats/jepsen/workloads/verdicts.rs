@@ -78,6 +78,9 @@ pub async fn counter(
     all: Vec<Exchange<CounterChecker>>,
     is_strict: bool,
 ) -> Verdict {
+    if convergent::last_read(&calls).is_none() {
+        return Verdict::Undecided("no read succeeded");
+    }
     let stale = replay(&calls, &all, &mut CounterChecker::default(), &|_| true).await;
     if is_strict {
         return strictly(stale);
