@@ -256,7 +256,8 @@ fn settings_that_cannot_work_have_a_warning() {
         ("swim period=30ms", Some("period")),
         ("election alive=400ms", Some("silence")),
         ("election answer=10ms", Some("answer")),
-        ("election answer=10ms algorithm=ring", None),
+        // Its only warning is that the ring has no use for it.
+        ("election answer=10ms algorithm=ring", Some("answer")),
         ("locks work=400ms..500ms", Some("lease")),
         ("coordination session=30ms", Some("session")),
         ("coordination session=90ms", Some("session")),

@@ -9,10 +9,6 @@ use super::verdict::Verdict;
 /// Why a property that needs idempotency keys is not promised.
 pub(crate) const WITHOUT_KEYS: &str = "the clients repeat requests without an idempotency key";
 
-/// Why a property that needs disks is not promised.
-pub(crate) const LOST_DISK: &str =
-    "a server has lost its disk, after which a violation may go unseen";
-
 /// A property and its state.
 ///
 /// Besides the fields below, it has these by dereferencing: the `property`; the `finding`, once the

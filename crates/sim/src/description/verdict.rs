@@ -12,10 +12,12 @@
 //! A `Sometimes` property can detect a fact that is true of all servers although none knows it,
 //! such as a chosen value. The first event that reaches it says so, and has a mark on the scrubber.
 
-use super::full_verdict::LOST_DISK;
 use super::info::{Info, PropertyInfo, PropertyKind};
 use super::keys::Key;
 use interleave_model::types::{NodeId, Time};
+
+/// Why a property that needs disks is not promised.
+const LOST_DISK: &str = "a server has lost its disk, after which a violation may go unseen";
 
 /// The state of a run's properties up to now, one for each of [`Info::properties`].
 #[derive(Clone, Debug)]
