@@ -146,3 +146,9 @@ fn a_message_that_the_broker_drops_is_not_promised() {
         );
     }
 }
+
+#[test]
+fn the_messages_of_a_queue_that_has_lost_its_disk_are_not_kept() {
+    let text = include_str!("../regressions/design/queue-loses-its-disk.scenario");
+    assert_eq!(state(&*played(text, Watch::PROPERTIES), "messages_kept"), "not promised");
+}
