@@ -205,7 +205,7 @@ fn a_new_patience_is_only_that_of_new_users() {
 
 #[test]
 fn a_failed_statement_is_an_error() {
-    let run = played("mvcc level=snapshot\nat 1s load 40/s\nuntil 11s");
+    let run = played("mvcc level=snapshot\nat 1s load 40/s keys=2\nuntil 11s");
     let is_failure =
         |it: &Outcome| matches!(it, Outcome::Done { out, .. } if out.starts_with("failed"));
     let failures = run.calls().iter().filter(|call| is_failure(&call.outcome)).count() as u64;

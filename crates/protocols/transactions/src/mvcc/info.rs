@@ -18,7 +18,7 @@ pub const INFO: &Info = &Info {
     summary: "A database keeps several versions of each row, so that readers and writers do not wait for \
               each other. The isolation level says what a transaction may see.",
     reference: "Adya 1999; Berenson et al. 1995; Cahill et al. 2008; Ports & Grittner 2012",
-    revision: 3,
+    revision: 4,
     servers: Count { default: 1, min: 1, max: 1 },
     clients: Count { default: 2, min: 1, max: 8 },
     params: Param::INFOS,
@@ -307,9 +307,9 @@ interleave_sim::notes! {
         /// Vacuum spares old versions.
         VersionsKept = "versions_kept" {
             importance: Detail,
-            text: "a snapshot still sees commit {0}",
-            plain: "A running transaction has an old snapshot, so vacuum keeps the versions from \
-                    that snapshot on.",
+            text: "an open transaction holds vacuum at commit {0}",
+            plain: "A running transaction has an old snapshot or has written, so vacuum keeps the \
+                    versions from that time on.",
         },
     }
 }

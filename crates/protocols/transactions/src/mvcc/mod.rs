@@ -43,6 +43,8 @@
 //!   the same versions.
 //! - Read committed follows PostgreSQL, that is, it has a snapshot for each statement and looks at
 //!   changed rows again (EvalPlanQual). Recorded schedules are answered the same.
+//! - At read committed, an open transaction that has written or locked a row holds back vacuum, as its
+//!   id does in PostgreSQL. Vacuum goes by the order of commits, so it may keep a few versions more.
 //! - An `insert` follows PostgreSQL as well: it checks only the index. It may reuse the key of a row
 //!   that was deleted after its snapshot, and its transaction then sees both rows. The checker counts
 //!   them as different rows. With `winner=first_committer`, such an insert fails.
@@ -80,7 +82,9 @@ use interleave_sim::Demand;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params, StagePart};
+use interleave_sim::load::Arrival;
 use interleave_sim::protocol::{Answer, Cx, Dashboard, Protocol, Request, Servers, TimerTag};
+use interleave_sim::rng::Rng;
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::verdict::Verdicts;
 
@@ -104,6 +108,7 @@ mod statements;
 #[cfg(test)]
 mod tests;
 mod view;
+mod workload;
 
 use info::{Flaw, Note, Param};
 use level::{Flaws, Rules};
@@ -272,6 +277,10 @@ impl Protocol for Mvcc {
             self.break_off(state, client, &op, cx);
         }
         self.statement(state, client, op, cx);
+    }
+
+    fn operation(&self, arrival: Arrival, rng: &mut Rng) -> Option<TransactionsOp> {
+        Some(workload::statement(arrival, rng))
     }
 
     fn kind(msg: &Msg) -> usize {

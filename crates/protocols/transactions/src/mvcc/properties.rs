@@ -26,13 +26,12 @@ pub struct Monitor {
 type Shown = (Rc<str>, u64);
 
 /// The rows that a snapshot shows.
-fn shown(versions: &Versions, snapshot: u64) -> Vec<Shown> {
+fn shown(versions: &Versions, snapshot: u64) -> impl Iterator<Item = (&Rc<str>, u64)> {
     let visibility = Visibility::Snapshot(snapshot, 0);
-    let rows = versions.rows().iter().filter_map(|row| {
+    versions.rows().iter().filter_map(move |row| {
         let version = row.seen(visibility).filter(|version| version.value.is_some())?;
-        Some((row.key.clone(), version.number))
-    });
-    rows.collect()
+        Some((&row.key, version.number))
+    })
 }
 
 /// Checks all properties.
@@ -77,12 +76,16 @@ fn snapshots_kept(
     let used: Vec<(TransactionId, u64)> = store.snapshots(mvcc.rules.level).collect();
     monitor.shown.retain(|(id, snapshot, _)| used.contains(&(*id, *snapshot)));
     for (id, snapshot) in used {
-        let now = shown(&store.versions, snapshot);
+        let now = || shown(&store.versions, snapshot);
         match monitor.shown.iter().find(|(known, ..)| *known == id) {
-            None => monitor.shown.push((id, snapshot, now)),
-            Some((.., first)) if *first == now => {}
+            None => monitor.shown.push((
+                id,
+                snapshot,
+                now().map(|(key, it)| (key.clone(), it)).collect(),
+            )),
+            Some((.., first)) if now().eq(first.iter().map(|(key, it)| (key, *it))) => {}
             Some((.., first)) => verdicts.report(Property::SnapshotsKept, &[node], || {
-                let gone = first.iter().filter(|row| !now.contains(row));
+                let gone = first.iter().filter(|(key, it)| now().all(|row| row != (key, *it)));
                 let keys = gone.map(|(key, _)| &**key).collect::<Vec<_>>().join(", ");
                 format!("T{id} is still running, but its snapshot has lost {keys}")
             }),

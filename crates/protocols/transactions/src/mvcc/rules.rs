@@ -140,7 +140,7 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Timer(Timer::Vacuum.id()), Trigger::Command("vacuum")],
         rules: &[
             Rule::noted(
-                "Keep every version from the oldest snapshot in use on.",
+                "Keep every version from the oldest snapshot in use on, and from the first write of an open transaction.",
                 &[Note::VersionsKept.id()],
             )
             .flaws(&[Flaw::VacuumIgnoresSnapshots.id()]),

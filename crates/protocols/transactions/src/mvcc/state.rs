@@ -62,7 +62,7 @@ impl State {
             left.store.versions.abort(transaction.id);
             left.journal.ended(transaction.id, Status::Aborted);
         }
-        left.store.running.clear();
+        left.store.forget_running();
         left.store.locks = Default::default();
         left.store.conflicts = Default::default();
         for session in &mut left.sessions {

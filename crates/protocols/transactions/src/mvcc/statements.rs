@@ -43,7 +43,7 @@ impl Store {
             TransactionsOp::Read(rows) => self.read(work, rows),
             TransactionsOp::Lock(rows) => {
                 let targets = self.claim(work, rows, Store::selected)?;
-                self.conflicts.read(work.me, rows, self.versions.rows());
+                self.conflicts.read(work.me, rows, self.versions.candidates(rows));
                 work.accesses.extend(targets.iter().map(Target::read));
                 let found = targets.into_iter().map(|target| (target.key, target.value));
                 Ok(Response::read(rows, found.collect()))
@@ -96,7 +96,7 @@ impl Store {
                 locked?;
             }
         }
-        self.conflicts.read(work.me, rows, self.versions.rows());
+        self.conflicts.read(work.me, rows, self.versions.candidates(rows));
         if let (Visibility::Snapshot(snapshot, _), true) =
             (visibility, work.rules.flaws.own_writes_unseen)
         {
@@ -110,7 +110,7 @@ impl Store {
 
     /// Records the deleted rows that a read returns beside the transaction's own rows of the same keys.
     fn read_shadows(&mut self, work: &mut Work<'_>, rows: &Rows, visibility: Visibility) {
-        for row in self.versions.rows() {
+        for row in self.versions.candidates(rows) {
             let shadow = target(&row.key, shadow(work.rules, row, visibility));
             if let Some(shadow) = shadow.filter(|it| rows.select(&it.key, Some(&it.value)))
                 && let Some(deletion) = row.committed()
@@ -139,7 +139,7 @@ impl Store {
     fn lock_found(&mut self, work: &mut Work<'_>, rows: &Rows, mode: Mode) -> Result<(), Stop> {
         let gaps = work.rules.locks_predicates();
         let mut keys = Vec::new();
-        for row in self.versions.rows() {
+        for row in self.versions.candidates(rows) {
             let values = [value(row.committed()), value(row.versions.last())];
             let mut values = values.into_iter();
             if values.any(|value| rows.select(&row.key, value.map(|value| &**value))) {
@@ -237,14 +237,14 @@ impl Store {
             Rows::Where(_) => None,
         };
         if there.is_none() {
-            self.conflicts.read(work.me, rows, self.versions.rows());
+            self.conflicts.read(work.me, rows, self.versions.candidates(rows));
             self.report_reads(work, rows, visibility);
         }
     }
 
     /// The rows that a statement sees and selects, in the order of their keys.
     fn selected(&self, rules: &Rules, rows: &Rows, visibility: Visibility) -> Vec<Target> {
-        let all = self.versions.rows().iter().flat_map(|row| {
+        let all = self.versions.candidates(rows).iter().flat_map(|row| {
             [shadow(rules, row, visibility), row.seen(visibility)].map(|it| target(&row.key, it))
         });
         all.flatten().filter(|target| rows.select(&target.key, Some(&target.value))).collect()

@@ -27,6 +27,9 @@ pub struct Store {
     pub conflicts: Conflicts,
     /// Running transactions, in the order in which they began.
     pub running: Vec<Transaction>,
+    /// At read committed, those that have written or locked a row, in that order. Each has the last
+    /// commit whose replaced versions it lets vacuum remove.
+    writers: Vec<(TransactionId, Commit)>,
     /// The last transaction that began.
     pub begun: TransactionId,
 }
@@ -145,10 +148,17 @@ impl Store {
         })
     }
 
-    /// The oldest snapshot in use, or the last commit if there is none.
+    /// The oldest snapshot in use, or the last commit if there is none. As in PostgreSQL, an open
+    /// transaction that has written holds it back even without a snapshot.
     pub fn horizon(&self, level: Level) -> Commit {
-        let used = self.snapshots(level).map(|(_, snapshot)| snapshot);
-        used.min().unwrap_or(self.versions.commits)
+        let used = self.snapshots(level).chain(self.writers.iter().copied());
+        used.map(|(_, commit)| commit).min().unwrap_or(self.versions.commits)
+    }
+
+    /// Forgets the running transactions, as a crash does.
+    pub(super) fn forget_running(&mut self) {
+        self.running.clear();
+        self.writers.clear();
     }
 
     /// Removes versions that no transaction can see, and returns their number.
@@ -220,6 +230,9 @@ impl Store {
                 if let Some(transaction) = self.running.iter_mut().find(|other| other.id == id) {
                     transaction.statement = None;
                 }
+                if rules.level == Level::ReadCommitted {
+                    self.note_writer(id, began);
+                }
                 match op {
                     TransactionsOp::Commit => self.commit(id),
                     TransactionsOp::Abort => self.roll_back(id),
@@ -257,8 +270,22 @@ impl Store {
         report.answer(id, Response::Failed(why).into());
     }
 
+    /// PostgreSQL gives a transaction its id when it first writes or locks a row.
+    fn note_writer(&mut self, id: TransactionId, began: Commit) {
+        let is_known = self.writers.iter().any(|(writer, _)| *writer == id);
+        if !is_known && self.locks.held.iter().any(|held| held.by == id) {
+            self.writers.push((id, began));
+        }
+    }
+
     fn commit(&mut self, id: TransactionId) {
         let at = self.versions.commit(id);
+        // A writer does not hold back what an earlier writer has replaced.
+        for (_, commit) in self.writers.iter_mut().skip_while(|(writer, _)| *writer != id) {
+            if *commit + 1 == at {
+                *commit = at;
+            }
+        }
         self.conflicts.commit(id, at);
         self.end(id);
     }
@@ -272,6 +299,7 @@ impl Store {
     fn end(&mut self, id: TransactionId) {
         self.locks.release(id);
         self.running.retain(|transaction| transaction.id != id);
+        self.writers.retain(|(writer, _)| *writer != id);
         let oldest = self.running.iter().filter_map(|transaction| transaction.snapshot).min();
         self.conflicts.forget(oldest.unwrap_or(self.versions.commits));
     }

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::identities::Identities;
-use interleave_model::spec::Found;
+use interleave_model::spec::{Found, Rows};
 
 /// The number of a transaction, in the order in which they began, from 1.
 #[doc(hidden)]
@@ -103,6 +103,14 @@ impl Versions {
     /// Every row.
     pub fn rows(&self) -> &[Row] {
         &self.rows
+    }
+
+    /// The rows that a statement can select: that of its key, or all.
+    pub(super) fn candidates(&self, wanted: &Rows) -> &[Row] {
+        match wanted {
+            Rows::Key(key) => self.row(key).map_or(&[], std::slice::from_ref),
+            Rows::Where(_) => &self.rows,
+        }
     }
 
     /// The row of a key.
