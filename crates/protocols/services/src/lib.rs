@@ -1,6 +1,7 @@
 //! Services under load: how requests find a server, and what happens when there are too many.
 
 mod cures;
+mod overdue;
 mod picking;
 mod rpc;
 mod server;

@@ -6,6 +6,7 @@ use super::super::users::USERS;
 use super::info::Note;
 use super::messages::{Key, Msg, Timer, Version};
 use super::{CACHE, Caching, DATABASE};
+use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::Cx;
 
 /// A reader that must wait retries this many times within one timeout.
@@ -46,6 +47,15 @@ pub(super) struct Task {
     lease: Option<u64>,
     /// How often it has asked the cache again.
     repeats: u64,
+}
+
+impl Task {
+    /// Counts a request that has needed no query of its own. The database counts the others.
+    fn count_served(self, cx: &mut Cx<'_, Caching>) {
+        if self.request.is_some() {
+            cx.count_served();
+        }
+    }
 }
 
 /// What a task waits for.
@@ -99,7 +109,10 @@ impl App {
         };
         let Some(&task) = self.tasks.get(&number) else { return };
         match (msg, task.step) {
-            (Msg::Hit { version, .. }, Step::Asking) => self.end(task, Some(version), cx),
+            (Msg::Hit { version, .. }, Step::Asking) => {
+                task.count_served(cx);
+                self.end(task, Some(version), cx)
+            }
             (Msg::Miss { lease, .. }, Step::Asking) => {
                 self.query(config, Task { lease, ..task }, true, cx)
             }
@@ -204,12 +217,13 @@ impl App {
                 );
             }
         }
+        let is_of_user = Unhashed(task.request.is_some());
         cx.send(
             DATABASE,
             if writes {
-                Msg::Update { task: number, key }
+                Msg::Update { task: number, key, is_of_user }
             } else {
-                Msg::Select { task: number, key }
+                Msg::Select { task: number, key, is_of_user }
             },
         );
         self.await_step(config, task, Step::Querying { fills }, cx);
@@ -219,7 +233,9 @@ impl App {
         if task.writes && !config.delete_first {
             return self.change(config, task, Some(version), cx);
         }
-        for task in [task].into_iter().chain(self.take_sharers(task)) {
+        let sharers = self.take_sharers(task);
+        sharers.iter().for_each(|sharer| sharer.count_served(cx));
+        for task in [task].into_iter().chain(sharers) {
             if task.step == (Step::Querying { fills: true }) {
                 cx.send(CACHE, Msg::Fill { key: task.key, version, lease: task.lease });
             }
@@ -268,10 +284,7 @@ impl App {
                 Some((key, version));
         }
         match (request, result) {
-            (Some(request), Some(version)) => {
-                cx.count_served();
-                cx.send(USERS, Msg::Done { request, version });
-            }
+            (Some(request), Some(version)) => cx.send(USERS, Msg::Done { request, version }),
             (Some(request), None) => cx.send(USERS, Msg::Failed { request }),
             (None, Some(version)) => cx.report(Note::Done, || [key.into(), version.into()]),
             (None, None) => cx.report(Note::GaveUp, || [key.into()]),

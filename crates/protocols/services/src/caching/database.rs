@@ -7,6 +7,7 @@ use super::info::Note;
 use super::messages::{Key, Msg, Timer, Version};
 use interleave_blocks::station::{Size, Station};
 use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::Cx;
 
 /// How many queries can wait. Further ones get no answer.
@@ -29,6 +30,7 @@ pub(super) struct Query {
     task: u64,
     key: Key,
     writes: bool,
+    is_of_user: Unhashed<bool>,
 }
 
 impl Database {
@@ -52,17 +54,26 @@ impl Database {
         msg: Msg,
         cx: &mut Cx<'_, Caching>,
     ) {
-        let (Msg::Select { task, key } | Msg::Update { task, key }) = msg else { return };
+        let (Msg::Select { task, key, is_of_user } | Msg::Update { task, key, is_of_user }) = msg
+        else {
+            return;
+        };
         let writes = matches!(msg, Msg::Update { .. });
         self.reads += u64::from(!writes);
         self.rows.entry(key).or_insert(Version::FIRST);
         // If the queue is full, the app's timeout ends the task.
-        _ = self.queries.offer(Query { app, task, key, writes }, config.query, cx);
+        _ = self.queries.offer(Query { app, task, key, writes, is_of_user }, config.query, cx);
     }
 
     /// A query takes effect at the end of its service time.
     pub(super) fn on_done(&mut self, work: u64, cx: &mut Cx<'_, Caching>) {
-        let Some(Query { app, task, key, writes }) = self.queries.finish(work, cx) else { return };
+        let Some(Query { app, task, key, writes, is_of_user }) = self.queries.finish(work, cx)
+        else {
+            return;
+        };
+        if *is_of_user {
+            cx.count_served();
+        }
         let version = Version(self.row(key).0 + u64::from(writes));
         if writes {
             self.rows.insert(key, version);

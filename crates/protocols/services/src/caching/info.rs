@@ -17,7 +17,7 @@ pub const INFO: &Info = &Info {
     title: "Caching",
     summary: "A cache spares the database, until a race leaves a stale copy or a missing one causes a stampede.",
     reference: "Nishtala et al., Scaling Memcache at Facebook, 2013, §2 and §3.2.1",
-    revision: 2,
+    revision: 3,
     servers: Count { default: 5, min: 4, max: 19 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,

@@ -4,6 +4,7 @@ use std::fmt;
 
 use super::super::server::field;
 use interleave_model::view::{MessageView, Value};
+use interleave_sim::declare::Unhashed;
 
 /// The key of a row: `k1`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -73,10 +74,10 @@ interleave_sim::messages! {
         Delete { task: u64, key: Key },
         /// The old copy is gone.
         Changed { task: u64 } as reply,
-        /// Reads a row of the database.
-        Select { task: u64, key: Key },
+        /// Reads a row of the database. Only the metrics ask whether it does so for a user.
+        Select { task: u64, key: Key, is_of_user: Unhashed<bool> },
         /// Writes the next version of a row.
-        Update { task: u64, key: Key },
+        Update { task: u64, key: Key, is_of_user: Unhashed<bool> },
         /// The row after the query.
         Row { task: u64, version: Version } as reply,
     }
@@ -133,8 +134,8 @@ impl Msg {
             Msg::Get { task, key }
             | Msg::Claim { task, key }
             | Msg::Delete { task, key }
-            | Msg::Select { task, key }
-            | Msg::Update { task, key } => vec![field("task", task), field("key", key)],
+            | Msg::Select { task, key, .. }
+            | Msg::Update { task, key, .. } => vec![field("task", task), field("key", key)],
             Msg::Hit { task, version } | Msg::Row { task, version } => {
                 vec![field("task", task), field("value", version)]
             }

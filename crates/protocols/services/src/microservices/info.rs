@@ -24,7 +24,7 @@ pub const INFO: &Info = &Info {
     title: "Microservices",
     summary: "Services call each other, so one slow service can stall all of them. Bulkheads and hedging limit the harm.",
     reference: "Nygard, Release It!, 2007; Dean and Barroso, The Tail at Scale, 2013",
-    revision: 2,
+    revision: 3,
     servers: Count { default: 5, min: 2, max: 32 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,

@@ -3,12 +3,14 @@
 use std::collections::BTreeMap;
 
 use super::super::cures::{Breaker, Bulkhead, Phase, RetryBudget};
+use super::super::overdue::Overdue;
 use super::config::{Policy, Stage, Target};
 use super::job::{Attempt, AttemptId, Call, Deed, Failure, Job};
 use super::travel::Travel;
 use super::{Msg, Rpc, Timer, notes};
 use interleave_model::types::{NodeId, Time};
 use interleave_model::view::Value;
+use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::Cx;
 
 /// What a node remembers about a server that it calls.
@@ -34,6 +36,7 @@ pub(super) struct Calls {
     pub fallbacks: u64,
     /// Answers that came when the node no longer waited for them.
     pub wasted: u64,
+    pub overdue: Unhashed<Overdue>,
 }
 
 /// One job with all that its calls need during an event.
@@ -98,6 +101,11 @@ impl<'a, P: Rpc> Caller<'a, '_, P> {
         let is_last = call.open.is_empty();
         self.cx.cancel_timer_for(Timer::Timeout, id.key());
         self.record(attempt, outcome);
+        // The server that answers the users counts those answers itself.
+        let is_inner = P::ENTRANCE != Some(self.cx.me());
+        if outcome == Err(Failure::TimedOut) && is_inner && self.is_last(id.call) {
+            self.calls.overdue.add(id.key());
+        }
 
         match outcome {
             Ok(()) => self.end(id.call, Ok(())),
@@ -126,6 +134,20 @@ impl<'a, P: Rpc> Caller<'a, '_, P> {
                 self.close(call, true);
             }
         }
+    }
+
+    /// Returns true if a call ends the work that the user's request needs. Of the calls of one stage,
+    /// the first that is needed stands for all.
+    fn is_last(&self, call: u8) -> bool {
+        let (calls, call) = (&self.job.calls, usize::from(call));
+        let stage = calls[call].stage;
+        let first = calls.iter().position(|it| it.stage == stage && !it.target.optional);
+        let is_needed = |(Stage::All(targets) | Stage::Any(targets)): &Stage| {
+            targets.iter().any(|target| !target.optional)
+        };
+        *self.job.order.is_last
+            && first == Some(call)
+            && !self.stages[stage as usize + 1..].iter().any(is_needed)
     }
 
     fn peer(&mut self, callee: NodeId) -> &mut Peer {
@@ -201,10 +223,11 @@ impl<'a, P: Rpc> Caller<'a, '_, P> {
             self.cx.count_attempt();
         }
         let (age, path) = (self.job.order.age(now), self.job.order.path | 1 << self.cx.me().0);
+        let is_last = Unhashed(self.is_last(call));
         let (travel, margin) = self.peer(callee).travel.expected();
         self.cx.send(
             callee,
-            Msg::Call { attempt: id, timeout, travel, margin, sent_at: now, age, path },
+            Msg::Call { attempt: id, timeout, travel, margin, sent_at: now, age, path, is_last },
         );
         self.cx.set_timer_for(Timer::Timeout, id.key(), timeout);
         Ok(())

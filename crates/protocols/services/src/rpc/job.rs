@@ -66,6 +66,7 @@ pub(super) struct Order {
     pub margin: Time,
     pub age: Time,
     pub path: u32,
+    pub is_last: Unhashed<bool>,
 }
 
 impl Order {
@@ -82,6 +83,7 @@ impl Order {
             margin: 0,
             age: 0,
             path: 0,
+            is_last: Unhashed(true),
         }
     }
 

@@ -22,6 +22,7 @@ pub use job::{AttemptId, Deed, Failure};
 pub use node::Node;
 
 use interleave_model::types::Time;
+use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::Protocol;
 
 /// A protocol that consists of such nodes.
@@ -49,6 +50,8 @@ interleave_sim::messages! {
             /// The servers that wait for this call, with a bit for each. They reveal a loop, as the
             /// header `CDN-Loop` does (RFC 8586).
             path: u32,
+            /// True if the user's request needs no further work after this call. Only metrics read it.
+            is_last: Unhashed<bool>,
         },
         /// The result of a call.
         Answer {

@@ -113,7 +113,7 @@ impl Node {
     pub fn on_message<P: Rpc>(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, P>) {
         self.begin_event(cx);
         match msg {
-            Msg::Call { attempt, timeout, travel, margin, sent_at, age, path } => {
+            Msg::Call { attempt, timeout, travel, margin, sent_at, age, path, is_last } => {
                 self.received += 1;
                 if let Some(failure) = self.refusal(attempt, path, cx) {
                     self.refused += 1;
@@ -131,6 +131,7 @@ impl Node {
                     margin,
                     age,
                     path,
+                    is_last,
                 };
                 self.waiting.push_back(order);
                 self.deeds.push(Deed::Admitted);
@@ -138,6 +139,9 @@ impl Node {
             }
             Msg::Answer { attempt, echo } => {
                 self.measure_travel(from, echo);
+                if self.calls.overdue.take(attempt.key()) {
+                    cx.count_served();
+                }
                 self.calls.wasted += u64::from(!self.jobs.contains_key(&attempt.job));
                 self.advance(attempt.job, cx, |caller| caller.on_outcome(attempt, Ok(())));
             }
