@@ -105,7 +105,7 @@ fn every_way_to_fail_reads_differently() {
         (bad, "invalid at line 3, column 6"),
         ("#/x/1".to_string(), "not a link"),
         (format!("{good}&x=1"), "unknown here"),
-        (format!("{good}&t=9h"), "position"),
+        (format!("{good}&t=9d"), "position"),
     ];
     for (link, expected) in cases {
         let Err(error) = open(&link) else { panic!("{link} opens") };

@@ -97,6 +97,7 @@ mod verbs;
 mod walks;
 mod warnings;
 mod transaction_cards;
+mod typed;
 mod users_texts;
 mod write_ahead_log;
 mod zab;

@@ -50,6 +50,20 @@ impl<J> Station<J> {
         Ok(())
     }
 
+    /// Takes work of the server itself, which gets the next free worker however many jobs wait.
+    #[doc(hidden)]
+    pub fn offer_own<P: Protocol>(&mut self, job: J, time: Time, cx: &mut Cx<'_, P>) {
+        self.waiting.push_front((job, time, Unhashed(cx.true_time())));
+        self.start_next(cx);
+    }
+
+    /// Like [`Station::finish`] for such work, which does not count in the latency of the server.
+    #[doc(hidden)]
+    pub fn finish_own<P: Protocol>(&mut self, key: u64, cx: &mut Cx<'_, P>) {
+        self.running.remove(&key);
+        self.start_next(cx);
+    }
+
     /// Returns the job whose timer has fired, and starts the next one.
     pub fn finish<P: Protocol>(&mut self, key: u64, cx: &mut Cx<'_, P>) -> Option<J> {
         let job = self.running.remove(&key);

@@ -1,7 +1,7 @@
 //! Finds what a valid design probably does not mean: settings without an effect, and requests that
 //! must fail.
 
-use super::model::{Blueprint, Call, Details, Kind, Part};
+use super::model::{Access, Blueprint, Call, Details, Kind, Part};
 use super::settings::*;
 use super::values::Values;
 use interleave_model::types::Span;
@@ -18,7 +18,7 @@ pub fn on_part(design: &Blueprint, part: &Part, values: &Values<'_>) -> Vec<Stri
             needs(&[TARGET, EVERY, STARTUP, COOLDOWN], "autoscaling (`max`)")
         }
         Details::Database(_) if part.copies == 1 => {
-            needs(&[READS, LAG, SYNC, FAILOVER], "replicas")
+            needs(&[READS, LAG, APPLY, SYNC, FAILOVER], "replicas")
         }
         Details::Database(rules) if rules.is_sync => needs(&[LAG], "`sync=off`"),
         _ => {}
@@ -26,6 +26,7 @@ pub fn on_part(design: &Blueprint, part: &Part, values: &Values<'_>) -> Vec<Stri
     if !values.is_changed(RETRIES) && part.calls.iter().all(|call| call.guards.retries == 0) {
         needs(OF_RETRIES, "retries");
     }
+    advice.extend(on_place(design, part));
     if let Some(region) = part.regions.get(part.nodes_in_all() as usize) {
         advice.push(format!("{name} has no node in {region}; give it more replicas."));
     }
@@ -41,6 +42,38 @@ pub fn on_part(design: &Blueprint, part: &Part, values: &Values<'_>) -> Vec<Stri
         }
     }
     advice
+}
+
+/// The sentence about a part that is outside the regions of the others, unless it is meant to be.
+fn on_place(design: &Blueprint, part: &Part) -> Option<String> {
+    let name = &part.name;
+    if !part.regions.is_empty() {
+        return part.is_global.then(|| format!("`global` of {name} has no effect with `in`."));
+    }
+    if part.kind == Kind::Users || part.is_global {
+        return None;
+    }
+    let region = design.parts.iter().find_map(|other| other.regions.first())?;
+    let or = if part.kind.settings().contains(&GLOBAL) { ", or `global=on`" } else { "" };
+    Some(format!(
+        "{name} is in no region, so it is near all of them and outlives each; give it `in={region}`{or}."
+    ))
+}
+
+/// The sentence about a goal on data that cannot fail, because the design writes nothing.
+pub fn on_goal(design: &Blueprint, property: &str) -> Option<String> {
+    let mut calls = design.parts.iter().flat_map(|part| &part.calls);
+    let writes = design.requests.iter().any(|it| it.access == Access::Write)
+        || calls.any(|it| it.access == Some(Access::Write));
+    let has_queue = design.parts.iter().any(|part| part.kind == Kind::Queue);
+    let is_empty = match property {
+        "read_your_writes" => !writes,
+        "acknowledged_kept" => !writes && !has_queue,
+        _ => false,
+    };
+    is_empty.then(|| {
+        format!("`{property}` cannot fail, because nothing writes; give a request `does=write`.")
+    })
 }
 
 /// The sentences about a call.

@@ -62,8 +62,22 @@ impl Composer {
         compose: nodes::compose,
         figures: summary::figures,
         status: summary::status,
-        warnings: |setup| Blueprint::of(setup).map(|it| it.warnings()).unwrap_or_default(),
+        warnings,
     };
+}
+
+/// The warnings of a design, and those about its goals.
+fn warnings(setup: &Setup) -> Vec<String> {
+    let Ok(design) = Blueprint::of(setup) else { return Vec::new() };
+    let mut warnings = design.warnings();
+    for (_, words) in &setup.given {
+        if let [first, property] = &words[..]
+            && first == PROMISE
+        {
+            warnings.extend(advice::on_goal(&design, property).filter(|it| !warnings.contains(it)));
+        }
+    }
+    warnings
 }
 
 impl Blueprint {

@@ -93,6 +93,8 @@ pub struct Part {
     pub nodes: Vec<NodeId>,
     /// The regions that the nodes of a shard take in turn.
     pub regions: Vec<String>,
+    /// True if it is meant to be outside of all regions.
+    pub is_global: bool,
     /// The workers of each node, if its work takes time.
     pub workers: Option<Workers>,
     pub details: Details,
@@ -204,6 +206,8 @@ pub struct CacheRules {
 pub struct DatabaseRules {
     pub reads: Reads,
     pub lag: Time,
+    /// How long a replica needs for each write.
+    pub apply: Time,
     pub is_sync: bool,
     /// `None` also if there is no replica.
     pub failover: Option<Time>,

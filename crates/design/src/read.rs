@@ -10,25 +10,15 @@ use interleave_sim::region::same_name;
 /// How many lookups can wait at a cache.
 const CACHE_QUEUE: u32 = 1_000;
 
+/// How many writes a replica applies in the time of one query, unless its line says otherwise.
+const APPLY_SPEED: u64 = 10;
+
 /// Words that mean something else where a name can stand.
-const RESERVED: [&str; 16] = [
-    "all",
-    "count",
-    "reached",
-    "load",
-    "off",
-    "for",
-    "control",
-    "graph",
-    "rows",
-    "spacetime",
-    "messages",
-    "remark",
-    "violation",
-    "role",
-    "timer",
-    "slider",
-];
+const RESERVED: [&str; 7] = ["all", "count", "reached", "load", "off", "for", "control"];
+
+/// Words of `show` and `hide`. A name with a capital differs from them.
+const OF_THE_STAGE: [&str; 9] =
+    ["graph", "rows", "spacetime", "messages", "remark", "violation", "role", "timer", "slider"];
 
 /// Returns the design without its nodes, or at least one problem.
 pub fn read(lines: &[Line]) -> Result<Blueprint, Vec<Problem>> {
@@ -95,6 +85,8 @@ fn name(line: &Line) -> Result<&str, Problem> {
         "has a character that a name cannot have"
     } else if name.chars().count() > NAME_MAX {
         "is too long"
+    } else if OF_THE_STAGE.contains(&name) {
+        "is a word of the stage; give it a capital"
     } else if RESERVED.iter().any(|word| same_name(word, name))
         || name.strip_prefix(['n', 'c', 'N', 'C']).is_some_and(is_id)
     {
@@ -117,7 +109,6 @@ fn part<'a>(line: &'a Line, kind: Kind, so_far: &Blueprint) -> Result<(Part, Val
     }
     let values = Values::read(line, 2, &kind.settings(), name)?;
 
-    let (details, copies) = details(kind, &values, name)?;
     let (count, queue, time) = match kind {
         Kind::Service => (values.count(WORKERS), values.count(QUEUE), Some(TIME)),
         Kind::Database => (values.count(CONNECTIONS), values.count(QUEUE), Some(QUERY_TIME)),
@@ -125,6 +116,7 @@ fn part<'a>(line: &'a Line, kind: Kind, so_far: &Blueprint) -> Result<(Part, Val
         Kind::Users | Kind::Balancer | Kind::Queue => (0, 0, None),
     };
     let time = time.map(|time| work(&values, time, name)).transpose()?;
+    let (details, copies) = details(kind, &values, name, time)?;
     let part = Part {
         name: name.to_string(),
         kind,
@@ -133,6 +125,7 @@ fn part<'a>(line: &'a Line, kind: Kind, so_far: &Blueprint) -> Result<(Part, Val
         copies,
         nodes: Vec::new(),
         regions: values.names(IN),
+        is_global: values.is_on(GLOBAL),
         workers: time.map(|time| Workers { count, queue, time }),
         details,
         calls: Vec::new(),
@@ -141,7 +134,12 @@ fn part<'a>(line: &'a Line, kind: Kind, so_far: &Blueprint) -> Result<(Part, Val
 }
 
 /// Returns the settings of the kind, and the number of nodes of a shard.
-fn details(kind: Kind, values: &Values<'_>, name: &str) -> Result<(Details, u32), Problem> {
+fn details(
+    kind: Kind,
+    values: &Values<'_>,
+    name: &str,
+    work: Option<Work>,
+) -> Result<(Details, u32), Problem> {
     let mut copies = values.count(REPLICAS);
     let details = match kind {
         Kind::Users => Details::Users,
@@ -176,6 +174,9 @@ fn details(kind: Kind, values: &Values<'_>, name: &str) -> Result<(Details, u32)
             Details::Database(DatabaseRules {
                 reads: [Reads::Any, Reads::Primary, Reads::Replicas][values.count(READS) as usize],
                 lag: values.time(LAG),
+                apply: values
+                    .optional(APPLY)
+                    .unwrap_or(work.map_or(0, Work::typical) / APPLY_SPEED),
                 is_sync: values.is_on(SYNC),
                 failover: values.optional(FAILOVER).filter(|_| copies > 1),
             })
@@ -217,7 +218,11 @@ fn requests<'a>(lines: impl Iterator<Item = &'a Line>) -> Result<Vec<Request>, P
         let too_much = || values.problem(SHARE, format!("with {name}, the shares exceed 100%"));
         left = left.checked_sub(share).ok_or_else(too_much)?;
         unshared.extend((!values.is_on(SHARE)).then_some(requests.len()));
-        let access = [Access::Read, Access::Write][values.count(REQUEST_DOES) as usize];
+        let does = match values.place(REQUEST_DOES) {
+            Some(_) => REQUEST_DOES.words()[values.count(REQUEST_DOES) as usize],
+            None => usual_access(name),
+        };
+        let access = if does == "write" { Access::Write } else { Access::Read };
         requests.push(Request { name: name.to_string(), share, access });
         last = Some(values);
     }

@@ -80,6 +80,8 @@ const POLICIES: &[&str] =
 settings! {
     /// The regions that the replicas take in turn.
     IN: "in" "Regions" = "" in Form::Regions;
+    /// It is near every region and outlives each of them, as an anycast address or a CDN does.
+    GLOBAL: "global" "Outside all regions" = "off" in Form::Flag;
     /// How many nodes do the same work.
     REPLICAS: "replicas" "Replicas" = "1" in NODES;
 
@@ -139,7 +141,9 @@ settings! {
     READS: "reads" "Read from" = "any" in Form::Words(&["any", "primary", "replicas"]);
     /// How long after its commit a write is sent to the replicas, unless they are synchronous.
     LAG: "lag" "Replica lag" = "100ms" in Form::Time(0, MINUTE);
-    /// A write is answered only when the replicas have it.
+    /// How long a replica needs for each write, one at a time. If empty, a tenth of the query time.
+    APPLY: "apply" "Time to apply a write" = "" in Form::Time(0, MINUTE);
+    /// A write is answered only when the replicas have applied it.
     SYNC: "sync" "Synchronous" = "off" in Form::Flag;
     /// After this long without a report from the primary, a replica replaces it.
     FAILOVER: "failover" "Failover after" = "2s" in Form::Time(SECOND, 10 * MINUTE), or off;
@@ -189,6 +193,11 @@ settings! {
     REQUEST_DOES: "does" "Does" = "read" in Form::Words(&["read", "write"]);
 }
 
+/// What a kind of request does if its line does not say: one that is named `write` writes.
+pub fn usual_access(request: &str) -> &'static str {
+    if request.eq_ignore_ascii_case("write") { "write" } else { REQUEST_DOES.default }
+}
+
 /// The settings of a line `request`.
 pub const REQUEST_SETTINGS: &[&Setting] = &[SHARE, REQUEST_DOES];
 
@@ -205,16 +214,18 @@ impl Kind {
     pub fn settings(self) -> Vec<&'static Setting> {
         let lists: &[&[&Setting]] = match self {
             Kind::Users => &[&[PATIENCE], &GUARDS[1..]],
-            Kind::Balancer => &[&[REPLICAS, POLICY, CHECK, LIMIT, IN], GUARDS],
+            Kind::Balancer => &[&[REPLICAS, POLICY, CHECK, LIMIT, IN], GUARDS, &[GLOBAL]],
             Kind::Service => &[
                 &[REPLICAS, WORKERS, TIME, P99, IN],
                 GUARDS,
                 &[QUEUE, ERRORS, BLOCKING, MAX, TARGET, EVERY, STARTUP, COOLDOWN],
             ],
-            Kind::Cache => &[&[REPLICAS, CACHE_CAPACITY, TTL, COALESCE, IN, LOOKUP_TIME], GUARDS],
+            Kind::Cache => {
+                &[&[REPLICAS, CACHE_CAPACITY, TTL, COALESCE, IN, LOOKUP_TIME], GUARDS, &[GLOBAL]]
+            }
             Kind::Database => &[
                 &[FOLLOWERS, SHARDS, CONNECTIONS, QUERY_TIME, QUERY_P99, IN],
-                &[READS, SYNC, LAG, FAILOVER, QUEUE],
+                &[READS, SYNC, LAG, APPLY, FAILOVER, QUEUE],
             ],
             Kind::Queue => &[&[REPLICAS, QUEUE_CAPACITY, REDELIVERY, DELIVERIES, IN]],
         };

@@ -115,7 +115,7 @@ fn changes(first: &Setup, second: &Setup) -> Vec<String> {
                 let own = given.find(|(name, _)| name.eq_ignore_ascii_case(setting.name));
                 Some(own.map_or(setting.default, |it| it.1))
                     .filter(|it| !it.is_empty())
-                    .unwrap_or("–")
+                    .map_or("–".to_string(), |it| setting.usual(it))
             });
             changes.extend((was != is).then(|| format!("{name} {} {was} → {is}", setting.name)));
         }

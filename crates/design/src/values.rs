@@ -1,9 +1,11 @@
 //! Reads the settings at the end of a line.
 
 use super::problem::{Line, Problem};
-use super::settings::{Form, Setting};
+use super::settings::{Form, LIMIT, Setting};
 use interleave_model::types::{Span, Time};
-use interleave_sim::quantity::{read_share, read_time_unbounded, show_share};
+use interleave_sim::quantity::{
+    find_word, read_count, read_rate, read_share, read_time_unbounded, show_share,
+};
 
 /// The value of a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -139,6 +141,27 @@ impl Setting {
         if self.can_be_off { format!("{form}, or `off`") } else { form }
     }
 
+    /// Returns a count, a flag or a word as forms show it: `1000` for `1k`, `on` for `true`. Other
+    /// values stay as they are.
+    pub fn usual(&self, text: &str) -> String {
+        match (self.read(text), self.form) {
+            (Ok(Value::Off), _) => "off".to_string(),
+            (Ok(Value::Number(count)), Form::Count(..)) => count.to_string(),
+            (Ok(Value::Number(_)), Form::Flag) => "on".to_string(),
+            (Ok(Value::Number(place)), Form::Words(words)) => words[place as usize].to_string(),
+            _ => text.to_string(),
+        }
+    }
+
+    fn read_count(&self, text: &str) -> Result<u64, String> {
+        match read_count(text) {
+            Some(count) => Ok(count),
+            None if text.bytes().all(|byte| byte.is_ascii_digit()) => Ok(u64::MAX),
+            None if self == LIMIT => read_rate(text),
+            None => Err("this is not a whole number".to_string()),
+        }
+    }
+
     fn read(&self, text: &str) -> Result<Value, String> {
         let small = text.to_ascii_lowercase();
         let within = |number: u64, min: u64, max: u64| match (min..=max).contains(&number) {
@@ -147,15 +170,13 @@ impl Setting {
         };
         let time = |text: &str, min, max| within(read_time_unbounded(text)?, min, max);
         let unknown = || "this word is not known here".to_string();
+        let is_off = find_word(text, &["off"]).is_some();
         let number = match self.form {
             _ if text.is_empty() => return Err("the value is missing".to_string()),
-            form if small == "off" && (self.can_be_off || form == Form::Flag) => {
+            form if is_off && (self.can_be_off || form == Form::Flag) => {
                 return Ok(Value::Off);
             }
-            Form::Count(min, max) if text.bytes().all(|byte| byte.is_ascii_digit()) => {
-                within(text.parse().unwrap_or(u64::MAX), min.into(), max.into())
-            }
-            Form::Count(..) => Err("this is not a whole number".to_string()),
+            Form::Count(min, max) => within(self.read_count(&small)?, min.into(), max.into()),
             Form::Time(min, max) => time(&small, min, max),
             Form::Work(min, max) => {
                 match small.strip_prefix("exp(").and_then(|rest| rest.strip_suffix(')')) {
@@ -164,10 +185,8 @@ impl Setting {
                 }
             }
             Form::Share(min) => within(read_share(&small)?.into(), min.into(), u64::MAX),
-            Form::Flag => (small == "on").then_some(1).ok_or_else(unknown),
-            Form::Words(words) => {
-                words.iter().position(|it| *it == small).map(|it| it as u64).ok_or_else(unknown)
-            }
+            Form::Flag => find_word(text, &["on"]).map(|_| 1).ok_or_else(unknown),
+            Form::Words(words) => find_word(text, words).map(|it| it as u64).ok_or_else(unknown),
             Form::Cache => return Ok(Value::Names(vec![text.to_string()])),
             Form::Regions | Form::Requests => {
                 return Ok(Value::Names(text.split(',').map(str::to_string).collect()));

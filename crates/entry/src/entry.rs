@@ -66,6 +66,9 @@ pub struct Entry {
     /// True if it has an entrance that gives up requests by itself.
     #[doc(hidden)]
     pub has_timeouts: bool,
+    /// See [`Protocol::IGNORES_KEYS`].
+    #[doc(hidden)]
+    pub ignores_keys: bool,
     /// See [`Protocol::RETRIES`].
     #[doc(hidden)]
     pub allows_retries: bool,
@@ -151,6 +154,7 @@ impl Entry {
             warnings: P::warnings,
             bottleneck: P::bottleneck,
             has_timeouts: P::ENTRANCE.is_some() && P::HAS_TIMEOUTS,
+            ignores_keys: P::IGNORES_KEYS,
             allows_retries: P::RETRIES,
             prepares_for_load: P::prepares_for_load,
             takes_users: P::TAKES_USERS,

@@ -47,6 +47,7 @@ use interleave_catalog::Entry;
 use interleave_catalog::revisions::changes_no_run;
 use interleave_model::types::{NodeNames, Time};
 use interleave_sandbox::programs;
+use interleave_sim::action::Action;
 use interleave_sim::full_verdict::is_promised;
 use interleave_sim::info::{ParamValue, Params, StagePart};
 use interleave_sim::load::LOAD_REVISION;
@@ -218,6 +219,7 @@ impl Scenario {
             let (entry, place) = (lane.entry, usize::from(!std::ptr::eq(lane, self)));
             warnings.extend(entry.composer.into_iter().flat_map(|it| (it.warnings)(&lane.setup)));
             warnings.extend(parse::unknown_types(&lane.setup));
+            warnings.extend(lane.unused_keys());
             for setting in idle::settings(lane) {
                 warnings.push(match setting.line(text, place) {
                     Some(line) => format!("line {line}: {}", setting.warning),
@@ -226,6 +228,16 @@ impl Scenario {
             }
             warnings
         })
+    }
+
+    /// Names the setting of a load that chooses keys, if the requests of this run have none.
+    fn unused_keys(&self) -> Option<String> {
+        let setting = self.setup.script.iter().find_map(|it| match it.action {
+            Action::Load(load) => load.keys.map(|_| "keys").or(load.skew.map(|_| "skew")),
+            _ => None,
+        });
+        let setting = setting.filter(|_| self.entry.ignores_keys)?;
+        Some(format!("`{setting}` of the load has no effect: these requests do not use its keys."))
     }
 
     fn titled(&self, own: &dyn Fn(&Scenario) -> Vec<String>) -> Vec<String> {

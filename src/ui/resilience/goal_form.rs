@@ -33,8 +33,7 @@ struct Entered {
 pub fn GoalForm(props: &GoalFormProps) -> Html {
     let GoalFormProps { fact, onclose } = props;
     let entered = use_state(|| {
-        let percent =
-            if let Metric::Percentile(it) = fact.metric { it.to_string() } else { String::new() };
+        let percent = fact.metric.quantile().map(show_share).unwrap_or_default().replace('%', "");
         let bound = if fact.is_share {
             show_share(fact.value as u32)
         } else {
@@ -65,7 +64,7 @@ pub fn GoalForm(props: &GoalFormProps) -> Html {
         }
     };
     let label = match fact.metric {
-        Metric::Percentile(_) => "Within",
+        Metric::Percentile(_) | Metric::Quantile(_) => "Within",
         Metric::Mean => "Mean latency",
         Metric::Answered => "Least share answered",
         Metric::Refused => "Share refused",
@@ -74,10 +73,10 @@ pub fn GoalForm(props: &GoalFormProps) -> Html {
     };
     html! {
         <form class="ask">
-            if matches!(fact.metric, Metric::Percentile(_)) {
+            if fact.metric.quantile().is_some() {
                 <label>
                     {"% of answers"}
-                    <input type="text" inputmode="numeric" value={entered.percent.clone()}
+                    <input type="text" inputmode="decimal" value={entered.percent.clone()}
                         oninput={change(|it, text| it.percent = text)} />
                 </label>
             }
@@ -103,10 +102,10 @@ pub fn GoalForm(props: &GoalFormProps) -> Html {
 fn read(old: &LoadFact, entered: &Entered) -> Result<LoadFact, String> {
     let mut fact = old.clone();
     fact.recent = entered.recent;
-    if let Metric::Percentile(percent) = &mut fact.metric {
-        let typed = entered.percent.trim_matches([' ', '%']).parse().ok();
-        let typed = typed.filter(|it| (1..=100).contains(it));
-        *percent = typed.ok_or("The share of answers is a whole number from 1 to 100.")?;
+    if fact.metric.quantile().is_some() {
+        let typed = read_share(&format!("{}%", entered.percent.trim_matches([' ', '%'])));
+        let wrong = "The share of answers is a number above 0 and up to 100, such as 99.9.";
+        fact.metric = Metric::of_quantile(typed.ok().filter(|ppm| *ppm > 0).ok_or(wrong)?);
     }
     let mut bound = entered.bound.replace(' ', "").to_lowercase();
     if bound.ends_with(|last: char| last.is_ascii_digit()) {

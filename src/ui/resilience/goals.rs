@@ -174,7 +174,9 @@ fn evidence(goal: &Goal) -> Option<Pick> {
         Goal::Load(LoadFact { metric: Metric::Percentile(percent), .. }) => {
             Some(Pick::Percentile(*percent))
         }
-        Goal::Load(LoadFact { metric: Metric::Mean, .. }) => Some(Pick::SLOWEST),
+        Goal::Load(LoadFact { metric: Metric::Mean | Metric::Quantile(_), .. }) => {
+            Some(Pick::SLOWEST)
+        }
         Goal::Load(_) => Some(Pick::Failed),
         Goal::Property(property) => (property.id == Goal::OWN_WRITES).then_some(Pick::Stale),
     }

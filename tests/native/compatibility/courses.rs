@@ -104,8 +104,13 @@ fn every_released_word_of_the_frame_is_translated() {
 
 #[test]
 fn grade_prints_the_released_table_of_a_course() {
+    /// An engine of the course was corrected since then. That adds a remark, and changes no mark.
+    const REVISED: &str =
+        "the link is from an older revision of Your own design: 3, graded with 4; ";
+
     for course in ["course/course.md", stored("course.link").trim()] {
-        assert_eq!(printed(["grade", course, "course/class.csv"]), stored("grades.csv"));
+        let table = printed(["grade", course, "course/class.csv"]);
+        assert_eq!(table.replace(REVISED, ""), stored("grades.csv"));
     }
 }
 

@@ -228,7 +228,8 @@ fn a_replica_that_is_cut_only_from_its_primary_is_dropped_and_rejoins() {
 
 #[test]
 fn a_synchronous_write_costs_the_round_trip_to_the_other_region() {
-    for (sync, latency) in [("off", 14), ("on", 104)] {
+    // The replica needs a tenth of a query's 5 ms to apply the write.
+    for (sync, latency) in [("off", 14.0), ("on", 104.5)] {
         check(&format!(
             "region Frankfurt\nregion Virginia\nbetween Frankfurt Virginia one_way=45ms\n\
              request edit does=write\nservice App in=Frankfurt\n\

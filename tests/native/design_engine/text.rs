@@ -133,7 +133,36 @@ fn a_missing_connection_is_a_warning_and_the_design_runs() {
     check(&format!(
         "{lines}at 0s load 10/s\nexpect at end load.answered = 0\nexpect at end load.refused > 0"
     ));
-    assert_eq!(read(SHOP).warnings(), [""; 0]);
+}
+
+#[test]
+fn a_part_outside_all_regions_is_a_warning_unless_it_is_global() {
+    let warning = |part: &str| {
+        format!(
+            "{part} is in no region, so it is near all of them and outlives each; give it `in=East`"
+        )
+    };
+    let warnings = ["Front", "Cache"].map(|part| warning(part) + ", or `global=on`.");
+    assert_eq!(read(SHOP).warnings(), warnings);
+    let placed = SHOP.replace("r Front", "r Front global=on").replace("e Cache", "e Cache in=West");
+    assert_eq!(read(&placed).warnings(), [""; 0]);
+
+    let text = format!("{HEAD}{}until 1s", placed.replace(" in=east", ""));
+    for command in ["check", "single-faults"] {
+        let output = interleave_with(&[command, "-"], text.as_bytes());
+        let printed = out(&output) + &String::from_utf8_lossy(&output.stderr);
+        assert!(printed.contains(&warning("Orders")), "{command}: {printed}");
+    }
+}
+
+#[test]
+fn a_goal_about_writes_needs_a_write() {
+    let lines = "database Db\ncall Users > Db\nexpect always acknowledged_kept\nrequest";
+    let warning =
+        "`acknowledged_kept` cannot fail, because nothing writes; give a request `does=write`.";
+    assert_eq!(read(&format!("{lines} post")).warnings(), [warning]);
+    assert_eq!(read(&format!("{lines} write does=read")).warnings(), [warning]);
+    assert_eq!(read(&format!("{lines} write")).warnings(), [""; 0]);
 }
 
 #[test]
@@ -142,6 +171,7 @@ fn a_setting_without_an_effect_is_a_warning() {
         ("service A startup=1s", "`startup` of A has no effect without autoscaling (`max`)."),
         ("database A sync=on", "`sync` of A has no effect without replicas."),
         ("database A replicas=1 sync=on lag=1s", "`lag` of A has no effect without `sync=off`."),
+        ("database A apply=1ms", "`apply` of A has no effect without replicas."),
         ("service A backoff=1s", "`backoff` of A has no effect without retries."),
         ("region X\nregion Y\nservice A in=X,Y", "A has no node in Y; give it more replicas."),
         (

@@ -370,7 +370,7 @@ fn a_value_beyond_its_limit_is_refused_at_its_column() {
         ("at 1s slow n1 0.5x", 15, "from 1 to 1000"),
         ("at 1s slow n1 99999999999x", 15, "from 1 to 1000"),
         ("at 1s bandwidth 999999999999GB/s", 17, "from 1B/s to 100GB/s"),
-        ("at 1s bandwidth 5Mbit/s", 17, "unit is unknown"),
+        ("at 1s bandwidth 5Mbps", 17, "unit is unknown"),
         ("group leader n1", 7, "already has a meaning"),
         ("at 1s crash east", 13, "no node or role"),
         ("expect at 1s load.recent.p0 < 1s", 26, "not known"),

@@ -1,6 +1,7 @@
 //! Runs under load: their queues, their users, their metrics, and sweeps over them.
 
 mod formulas;
+mod keys;
 mod limits;
 mod metrics;
 mod ramps;

@@ -179,8 +179,9 @@ fn faults_are_named_where_they_hit() {
 
 #[test]
 fn a_synchronous_write_waits_a_round_trip_for_its_replica() {
-    let lines = format!("users Users\ndatabase Db replicas=1 sync=on\ncall Users > Db\n{WRITES}");
-    let expected = [("", Wait::Network, 2), ("Db-1", Wait::Work, 5), ("Db-1", Wait::Replicas, 2)];
+    let lines =
+        format!("users Users\ndatabase Db replicas=1 sync=on apply=1ms\ncall Users > Db\n{WRITES}");
+    let expected = [("", Wait::Network, 2), ("Db-1", Wait::Work, 5), ("Db-1", Wait::Replicas, 3)];
     assert_waits(&trace(&lines, 1), &expected);
 }
 

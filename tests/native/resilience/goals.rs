@@ -54,7 +54,7 @@ fn wrong_shares_and_percentiles_are_refused() {
     for (fact, message) in [
         ("load.open < 1%", "`open` is not a share of the requests"),
         ("load.errors < 101%", "a share cannot exceed 100%"),
-        ("load.p100 < 1s", "`p100` is not known here"),
+        ("load.p101 < 1s", "`p101` is not known here"),
         ("load.p0 < 1s", "`p0` is not known here"),
     ] {
         let found = failures(&format!("{RAFT}\nexpect at end {fact}"));

@@ -151,7 +151,7 @@ impl Generator {
             let value = match scope.range {
                 // Soon after a fault, a cache is then as warm as one that had none.
                 Range::Calm if *setting == TTL => Some(Span(SECOND).to_string()),
-                Range::Calm if [QUEUE_CAPACITY, LOOKUP_TIME].contains(setting) => None,
+                Range::Calm if [QUEUE_CAPACITY, LOOKUP_TIME, APPLY].contains(setting) => None,
                 Range::Calm if UNCALM.iter().any(|it| it.name == setting.name) => None,
                 _ if self.rng.chance(if is_telling { 700_000 } else { others }) => {
                     self.value(setting, scope)
@@ -194,6 +194,7 @@ impl Generator {
         let (lo, hi) = match setting.form {
             _ if is_whole => return Span(self.any(min, max)),
             Form::Work(..) => (MILLISECOND, 100 * MILLISECOND),
+            _ if setting == APPLY => (MILLISECOND / 10, 10 * MILLISECOND),
             _ => (100 * MILLISECOND, 2 * SECOND),
         };
         Span(rounded(self.log_uniform(lo, hi)).clamp(min, max))

@@ -117,6 +117,7 @@ impl Goal {
         };
         let name = match (fact.metric, Metric::NAMED.iter().find(|it| it.1 == fact.metric)) {
             (Metric::Percentile(percent), None) => format!("p{percent}"),
+            (Metric::Quantile(ppm), _) => format!("p{}", units::show_share(ppm).replace('%', "")),
             (_, named) => named.map_or("", |(name, _)| name).to_string(),
         };
         let period = if fact.recent { "recent." } else { "" };
@@ -148,6 +149,7 @@ impl Goal {
         let words = match fact.metric {
             Metric::Percentile(100) => format!("all within {bound}"),
             Metric::Percentile(percent) => format!("{percent} % within {bound}"),
+            Metric::Quantile(ppm) => format!("{} within {bound}", spaced(&units::show_share(ppm))),
             Metric::Mean => format!("a mean latency within {bound}"),
             Metric::Answered => format!("{requests} are answered"),
             Metric::Refused => format!("{requests} are refused"),
@@ -179,6 +181,12 @@ impl Goal {
                 let slow = slow.div_ceil(count(Metric::Answered).max(1));
                 let percentile = (slow < 100).then(|| Metric::Percentile(100 - slow as u8));
                 percentile.and_then(|it| meter.total(it)).is_some_and(|it| !op.compare(it, value))
+            }
+            Metric::Quantile(ppm) => {
+                let slow = requests * (WHOLE - u64::from(ppm));
+                let slow = slow.div_ceil(count(Metric::Answered).max(1));
+                let quantile = (slow < WHOLE).then(|| Metric::of_quantile((WHOLE - slow) as u32));
+                quantile.and_then(|it| meter.total(it)).is_some_and(|it| !op.compare(it, value))
             }
             Metric::Mean => count(metric) * count(Metric::Answered) / requests > value,
             Metric::Answered => count(Metric::Errors) * WHOLE > (WHOLE - value) * requests,

@@ -10,6 +10,7 @@ use interleave_scenario::{Document, Scenario, parse};
 use interleave_sim::Curve;
 use interleave_sim::action::{Action, Moment, Scheduled};
 use interleave_sim::load::{Load, MAX_RATE};
+use interleave_sim::quantity;
 use interleave_sim::region::same_name;
 
 /// The most runs of a sweep.
@@ -272,7 +273,8 @@ fn read_range(item: &str) -> Result<Vec<String>, String> {
 }
 
 fn read_rate(value: &str) -> Result<u32, String> {
-    let rate = value.strip_suffix("/s").unwrap_or(value).parse().ok();
+    let rate = quantity::read_count(value).or_else(|| quantity::read_rate(value).ok());
+    let rate = rate.and_then(|rate| u32::try_from(rate).ok());
     rate.filter(|rate| (1..=MAX_RATE).contains(rate))
         .ok_or_else(|| format!("expected 1 to {MAX_RATE} requests a second"))
 }

@@ -201,7 +201,7 @@ impl Line {
             if line.own(setting.name).is_some() {
                 return Err(format!("`{key}` is set twice"));
             }
-            line.values.push((setting, value.to_string()));
+            line.values.push((setting, setting.usual(value)));
         }
         Ok(line)
     }

@@ -5,6 +5,7 @@ use interleave_design::{Kind, Setting};
 use interleave_model::types::Time;
 use interleave_scenario::diagnostic::{one_of, quote};
 use interleave_scenario::units::{TIME_FORM, read_share, read_time};
+use interleave_sim::quantity::read_count;
 
 const MACHINES: &str = "machines";
 const MAY_CHANGE: &str = "may change";
@@ -155,7 +156,7 @@ impl Free {
 pub(super) fn amount(value: &str) -> Option<u64> {
     let value = value.to_lowercase();
     let share = || read_share(&value).ok().map(u64::from);
-    value.parse().ok().or_else(|| read_time(&value).ok()).or_else(share)
+    read_count(&value).or_else(|| read_time(&value).ok()).or_else(share)
 }
 
 fn read_loss(words: &[&str]) -> Result<(Loss, Time), String> {

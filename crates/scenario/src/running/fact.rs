@@ -201,7 +201,8 @@ impl<'a> Scene<'a> {
         let LoadFact { metric, op, value, is_share, .. } = *fact;
         let found = self.measure(fact, now);
         // A percentile is an estimate, so it also equals its first two digits.
-        let is_rough = matches!(metric, Metric::Percentile(..100)) && !op.is_order();
+        let is_rough =
+            matches!(metric, Metric::Percentile(..100) | Metric::Quantile(_)) && !op.is_order();
         let compared = |found| if is_rough && rounded(found) == value { value } else { found };
         match found.ok_or("no request was answered")? {
             found if op.compare(compared(found), value) => Ok(()),

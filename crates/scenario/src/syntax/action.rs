@@ -17,6 +17,7 @@ use interleave_sim::action::{
 };
 use interleave_sim::command;
 use interleave_sim::info::{ArgInfo, ArgKind, Info};
+use interleave_sim::quantity::find_word;
 use interleave_sim::session::{LinkConditions, Setup};
 
 /// The kinds of message that every protocol with clients has.
@@ -129,7 +130,7 @@ fn read_open_action(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Actio
             Action::Bandwidth(ends, load::read_bandwidth(cursor)?)
         }
         "load" if known.entry.takes_load(names) => {
-            Action::Load(load::read_load(cursor, known.entry.has_timeouts)?)
+            Action::Load(load::read_load(cursor, known.entry)?)
         }
         "load" => {
             let fault =
@@ -220,7 +221,8 @@ fn read_words(
             );
         }
     }
-    let words: Vec<&str> = tokens.iter().map(|token| &*token.text).collect();
+    let mut words: Vec<&str> = tokens.iter().map(|token| &*token.text).collect();
+    words[0] = find_word(words[0], names).map_or(words[0], |place| names[place]);
     if let Err(error) = check(&words) {
         let Some(token) = tokens.get(error.word) else {
             let last = tokens[tokens.len() - 1].column + tokens[tokens.len() - 1].length;
@@ -308,12 +310,12 @@ fn read_ends(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<(Target, Tar
 }
 
 fn read_from(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<(Target, Direction)> {
-    let expected = "a link such as `n1 > n2` or `n1 <> n2`, with spaces";
+    let expected = "a link such as `n1 > n2` or `n1 <> n2`";
     let token = cursor.word(expected)?;
-    if let Some((node, _)) = token.text.split_once(['<', '>'])
+    if let Some((node, _)) = token.text.split_once('<')
         && !node.is_empty()
     {
-        return Err(cursor.at(token, "spaces are missing here").expected(expected));
+        return Err(cursor.at(token, "the sender comes first").expected(expected));
     }
     let from = cursor.target_of(token.into(), known.names, known.info())?;
     let way = match cursor.choice(&[">", "<>"])? {
@@ -446,10 +448,10 @@ fn read_fire(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Action> {
         false => words_of(known.info().timers, |timer| timer.id),
     };
     let token = cursor.word(&one_of(&timers))?;
-    if !timers.contains(&&*token.text) {
+    let Some(timer) = spelled(&token.text, &timers) else {
         return Err(cursor.unknown(token, "is not a timer of that node", &timers));
-    }
-    Ok(Action::Fire { target, timer: token.text.to_string() })
+    };
+    Ok(Action::Fire { target, timer: timer.to_string() })
 }
 
 fn read_clock(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Action> {

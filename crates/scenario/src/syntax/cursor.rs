@@ -8,6 +8,7 @@ use interleave_catalog as catalog;
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_sim::action::Target;
 use interleave_sim::info::Info;
+use interleave_sim::quantity::{find_word, read_count};
 use interleave_sim::region::same_name;
 
 use super::units;
@@ -166,9 +167,9 @@ impl<'a> Cursor<'a> {
         let plain = !part.text.is_empty() && part.text.bytes().all(|b| b.is_ascii_digit());
         let expected =
             if hi == u64::MAX { what.to_string() } else { format!("{what} from {lo} to {hi}") };
-        let why = match part.text.parse() {
-            Ok(number) if plain && (lo..=hi).contains(&number) => return Ok(number),
-            _ if plain => "is out of range",
+        let why = match read_count(part.text) {
+            Some(number) if (lo..=hi).contains(&number) => return Ok(number),
+            number if plain || number.is_some() => "is out of range",
             _ => "is not a whole number",
         };
         Err(self.at_part(part, format_args!("{} {why}", quote(part.text))).expected(expected))
@@ -271,7 +272,7 @@ impl<'a> Cursor<'a> {
             return Ok(Target::Role(name.clone()));
         }
         if find_role(info, part.text).is_some() {
-            return Ok(Target::Role(part.text.to_string()));
+            return Ok(Target::Role(part.text.replace('-', "_")));
         }
         let message = format_args!("there is no node or role {}", quote(part.text));
         let fault = self.at_part(part, message).expected(target_list(names, info));
@@ -316,7 +317,7 @@ impl<'a> Cursor<'a> {
 
     /// Returns the place of a part of a word among the known words.
     pub(super) fn one_of(&self, part: Part<'_>, known: &[&str]) -> Read<usize> {
-        known.iter().position(|word| *word == part.text).ok_or_else(|| {
+        find_word(part.text, known).ok_or_else(|| {
             let fault = self.at_part(part, format_args!("{} is not known here", quote(part.text)));
             fault.expected(one_of(known)).nearest(part.text, known)
         })
@@ -348,14 +349,15 @@ impl<'a> From<&'a Token<'a>> for Part<'a> {
     }
 }
 
-/// Returns the known word that differs from `word` at most in its capitals.
+/// Returns the known word that `word` stands for; see [`find_word`].
 pub(crate) fn spelled(word: &str, known: &[&'static str]) -> Option<&'static str> {
-    known.iter().copied().find(|known| known.eq_ignore_ascii_case(word))
+    find_word(word, known).map(|place| known[place])
 }
 
 /// Returns the index of the current or former role that a word names.
 pub(crate) fn find_role(info: &Info, word: &str) -> Option<usize> {
-    catalog::roles(info).position(|role| role.is_named(word))
+    let word = word.replace('-', "_");
+    catalog::roles(info).position(|role| role.is_named(&word))
 }
 
 /// The words for roles: singular and plural.

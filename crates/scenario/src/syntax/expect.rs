@@ -11,6 +11,7 @@ use interleave_model::view::read_generation;
 use interleave_sim::action::Target;
 use interleave_sim::info::PropertyKind;
 use interleave_sim::meter::Metric;
+use interleave_sim::quantity::{self, find_word};
 
 /// An `expect` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -333,7 +334,7 @@ fn read_property(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<usize> {
         .map(|property| property.id)
         .collect();
     let token = cursor.word("a property")?;
-    let place = properties.iter().position(|property| property.id == token.text);
+    let place = find_word(&token.text, &words_of(properties, |property| property.id));
     match place {
         Some(place) if properties[place].kind == PropertyKind::Always => Ok(place),
         Some(_) => {
@@ -408,10 +409,8 @@ fn read_metric(cursor: &mut Cursor<'_>, known: ActionContext, word: Part<'_>) ->
     let name = word.text.strip_prefix(RECENT);
     let name = name.map(|text| Part { text, column: word.column + RECENT.len() as u32 });
     let (recent, name) = (name.is_some(), name.unwrap_or(word));
-    let percentile = name.text.strip_prefix('p').filter(|it| !it.starts_with(['0', '+']));
-    let percentile = percentile.and_then(|it| it.parse().ok()).filter(|percent| *percent < 100);
-    let metric = match percentile {
-        Some(percent) => Metric::Percentile(percent),
+    let metric = match name.text.strip_prefix('p').and_then(read_percentile) {
+        Some(ppm) => Metric::of_quantile(ppm),
         None => Metric::NAMED[cursor.one_of(name, &Metric::NAMED.map(|(name, _)| name))?].1,
     };
 
@@ -433,6 +432,17 @@ fn read_metric(cursor: &mut Cursor<'_>, known: ActionContext, word: Part<'_>) ->
         None => cursor.number("a number", 0, u64::MAX)?,
     };
     Ok(Fact::Load(LoadFact { metric, recent, op, value, is_share: share.is_some() }))
+}
+
+/// Reads the `99`, `99.9` or `999` of a percentile as parts per million.
+fn read_percentile(number: &str) -> Option<u32> {
+    let percent = match number.strip_prefix("99") {
+        Some(nines) if nines.starts_with('9') => format!("99.{nines}%"),
+        _ => format!("{number}%"),
+    };
+    // `p05` could mean 5 or 0.5.
+    let is_padded = number.starts_with('0') && !number.starts_with("0.");
+    units::read_share(&percent).ok().filter(|ppm| *ppm > 0 && !is_padded)
 }
 
 fn read_role(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<usize> {
@@ -480,7 +490,7 @@ fn read_count(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Fact> {
 fn read_reached(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Fact> {
     let info = known.info();
     let token = cursor.word("a note or a `sometimes` property")?;
-    let word = &*token.text;
+    let word = token.text.replace('-', "_");
     if let Some(note) = info.notes.iter().position(|note| note.id == word) {
         return Ok(Fact::Note(note));
     }
@@ -540,7 +550,7 @@ fn read_field(
         let message = format_args!("{} is not a number", quote(&token.text));
         return Err(cursor.at(token, message).expected("a number or a time"));
     }
-    Ok(Fact::Field(FieldFact { target, name: name.to_string(), of, op, value }))
+    Ok(Fact::Field(FieldFact { target, name: name.replace('-', "_"), of, op, value }))
 }
 
 /// The rest of the line as a value: several words if it is a list of nodes.
@@ -553,7 +563,8 @@ fn read_value(cursor: &mut Cursor<'_>, expected: &str) -> Read<String> {
 /// A value as a number: times in microseconds.
 pub fn as_number(value: &str) -> Option<i64> {
     let time = || units::read_time(value).ok().map(|us| us as i64);
-    value.parse().ok().or_else(time)
+    let count = || quantity::read_count(value)?.try_into().ok();
+    value.parse().ok().or_else(time).or_else(count)
 }
 
 fn read_named<T: Copy>(

@@ -1,7 +1,7 @@
 //! The settings of the head: the protocol's parameters, how clients behave.
 
 use super::action::{second_setting, unknown_setting};
-use super::cursor::{Cursor, Part, Read};
+use super::cursor::{Cursor, Part, Read, spelled};
 use super::diagnostic::{one_of, quote, words_of};
 use super::units;
 use crate::limits::MAX_NODES;
@@ -97,7 +97,7 @@ fn read_param(cursor: &Cursor<'_>, value: Part<'_>, param: &ParamInfo) -> Read<P
             Ok(ParamValue::Range(lo, hi))
         }
         ParamKind::Flag { .. } => read_flag(cursor, value).map(ParamValue::Flag),
-        ParamKind::Choice { words } => match words.iter().find(|word| **word == value.text) {
+        ParamKind::Choice { words } => match spelled(value.text, words) {
             Some(word) => Ok(ParamValue::Choice(word)),
             None => {
                 let message = format_args!("{} is not known here", quote(value.text));
@@ -109,10 +109,10 @@ fn read_param(cursor: &Cursor<'_>, value: Part<'_>, param: &ParamInfo) -> Read<P
 }
 
 fn read_flag(cursor: &Cursor<'_>, value: Part<'_>) -> Read<bool> {
-    match value.text {
-        "on" => Ok(true),
-        "off" => Ok(false),
-        other => {
+    match spelled(value.text, &["on", "off"]) {
+        Some(word) => Ok(word == "on"),
+        None => {
+            let other = value.text;
             let fault = cursor.at_part(value, format_args!("{} is not known here", quote(other)));
             Err(fault.expected("`on` or `off`").nearest(other, &["on", "off"]))
         }

@@ -2,8 +2,10 @@
 
 use super::cursor::{Cursor, Read};
 use super::units::{self, read_scaled, with_decimal_point};
+use interleave_catalog::Entry;
 use interleave_model::types::{Span, Time};
 use interleave_sim::load::*;
+use interleave_sim::quantity;
 
 const RATE_FORM: &str = "a rate such as `200/s`, or `off`";
 const FACTOR_FORM: &str = "a factor such as `4x`; `1x` is the usual speed";
@@ -11,9 +13,10 @@ const BANDWIDTH_FORM: &str = "a bandwidth such as `500kB/s` or `1.5MB/s`, or `of
 const LOAD_SETTINGS: &[&str] = &["over", "for", "keys", "skew", "spacing", "patience", "requests"];
 const INBOX_SETTINGS: &[&str] = &["time", "queue"];
 
-/// Reads `200/s over=1s for=3s keys=100 skew=1.2 spacing=even patience=5s`. A system that `has_timeouts`
-/// takes no patience.
-pub fn read_load(cursor: &mut Cursor<'_>, has_timeouts: bool) -> Read<Load> {
+/// Reads `200/s over=1s for=3s keys=100 skew=1.2 spacing=even patience=5s`. A system whose users have
+/// timeouts takes no patience.
+pub fn read_load(cursor: &mut Cursor<'_>, entry: &Entry) -> Read<Load> {
+    let has_timeouts = entry.has_timeouts;
     let token = cursor.word(RATE_FORM)?;
     let mut load = Load::at(cursor.convert(token, RATE_FORM, read_rate)?);
     let (expected, names) = match has_timeouts {
@@ -44,7 +47,7 @@ pub fn read_load(cursor: &mut Cursor<'_>, has_timeouts: bool) -> Read<Load> {
             "patience" if has_timeouts => {
                 let fault =
                     cursor.at_part(name, "the users of this system have a timeout of their own");
-                return Err(fault.expected("`timeout=` among its parameters instead"));
+                return Err(fault.expected(own_patience(entry, value.text)));
             }
             "patience" => {
                 let time = cursor.convert_part(value, units::TIME_FORM, read_patience)?;
@@ -62,10 +65,22 @@ pub fn read_load(cursor: &mut Cursor<'_>, has_timeouts: bool) -> Read<Load> {
     Ok(load)
 }
 
-fn read_rate(word: &str) -> Result<u32, String> {
-    let number = if word == "off" { Some("0") } else { word.strip_suffix("/s") };
-    let number = number.ok_or("this rate has no unit")?;
-    match read_scaled(number, 1).ok_or("this is not a whole number of requests")? {
+/// Says where a system with timeouts sets how long its users wait.
+fn own_patience(entry: &Entry, time: &str) -> String {
+    let time = if units::read_time(time).is_ok() { time } else { "5s" };
+    if entry.is_composed() {
+        return format!("`users Users patience={time}` instead");
+    }
+    let has = |name: &&str| entry.info.params.iter().any(|param| param.name == *name);
+    match ["patience", "timeout"].into_iter().find(has) {
+        Some(name) => format!("`{name}={time}` on the line `{}` instead", entry.info.id),
+        None => "no `patience`".to_string(),
+    }
+}
+
+/// Reads a rate of arrivals, and `off` as 0.
+pub fn read_rate(word: &str) -> Result<u32, String> {
+    match if word == "off" { 0 } else { quantity::read_rate(word)? } {
         rate if rate <= MAX_RATE.into() => Ok(rate as u32),
         _ => Err(format!("at most {MAX_RATE} requests a second can arrive")),
     }
@@ -160,12 +175,18 @@ pub fn read_bandwidth(cursor: &mut Cursor<'_>) -> Read<u64> {
             return Ok(0);
         }
         let word = with_decimal_point(word)?;
+        let (word, bits) = match word.strip_suffix("bit/s") {
+            Some(number) => (format!("{number}b/s"), 8),
+            None => (word, 1),
+        };
         let in_unit = |(unit, size): (&str, u64)| {
             Some((word.strip_suffix(&format!("{unit}/s").to_ascii_lowercase())?, size))
         };
         let (number, size) =
             BYTE_UNITS.into_iter().find_map(in_unit).ok_or("the unit is unknown")?;
-        let bytes = read_scaled(number, size).filter(|bytes| (1..=MAX_BANDWIDTH).contains(bytes));
+        let bytes = read_scaled(number, size)
+            .map(|it| it / bits)
+            .filter(|bytes| (1..=MAX_BANDWIDTH).contains(bytes));
         bytes.ok_or_else(|| format!("it must be from 1B/s to {}", show_bandwidth(MAX_BANDWIDTH)))
     })
 }

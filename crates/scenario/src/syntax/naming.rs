@@ -74,7 +74,9 @@ pub fn read_target_name<'a>(
         return Err(cursor.at(token, message).expected(expected));
     }
     let is_word = VERBS.contains(&name) || ["all", "count", "reached", "off"].contains(&name);
-    if is_word || looks_like_node(name) || find_role(info, name).is_some() {
+    // A name with `-` goes before the role that has `_` there.
+    let is_role = !name.contains('-') && find_role(info, name).is_some();
+    if is_word || is_role || looks_like_node(name) {
         return Err(cursor.at(token, "this word already has a meaning").expected(expected));
     }
     Ok(token)

@@ -141,7 +141,13 @@ mod tests {
         assert_eq!(read_time("1.50ms"), Ok(1_500));
         assert_eq!(read_time("20us"), Ok(20));
         assert_eq!(read_time("14400s"), Ok(MAX_TIME));
-        for wrong in ["", "s", "5", ".5s", "5.s", "1.2345678s", "0.5us", "14401s", "1m", "-1s"] {
+        for word in ["1.5m", "1m30s", "90sec", "0.025h", "1min30000ms"] {
+            assert_eq!(read_time(word), Ok(90_000_000), "{word}");
+        }
+        for wrong in ["1m30", "1m60s", "1s500ms", "1m1h", "5h"] {
+            assert!(read_time(wrong).is_err(), "{wrong}");
+        }
+        for wrong in ["", "s", "5", ".5s", "5.s", "1.2345678s", "0.5us", "14401s", "1d", "-1s"] {
             assert!(read_time(wrong).is_err(), "{wrong}");
         }
         assert!(read_time(&format!("{}s", "9".repeat(150))).is_err());

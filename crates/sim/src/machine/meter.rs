@@ -15,6 +15,8 @@ use interleave_model::types::{SECOND, Time};
 /// The meter's unit of time.
 pub const SLICE: Time = SECOND / SLICES_PER_SECOND;
 const SLICES_PER_SECOND: u64 = 4;
+/// 1 %, in parts per million.
+const PERCENT: u32 = 10_000;
 
 /// A number that the meter knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,6 +42,8 @@ pub enum Metric {
     Mean,
     /// The latency that so many per cent of the answers did not exceed.
     Percentile(u8),
+    /// The same for a share that is no whole per cent, in parts per million: 999,000 for `p99.9`.
+    Quantile(u32),
 }
 
 impl Metric {
@@ -60,9 +64,28 @@ impl Metric {
         ("max", Metric::Percentile(100)),
     ];
 
+    /// The latency that a share of the answers, in parts per million, did not exceed.
+    #[doc(hidden)]
+    pub fn of_quantile(ppm: u32) -> Metric {
+        match ppm.is_multiple_of(PERCENT) {
+            true => Metric::Percentile((ppm / PERCENT) as u8),
+            false => Metric::Quantile(ppm),
+        }
+    }
+
+    /// That share, if this is a percentile of either form.
+    #[doc(hidden)]
+    pub fn quantile(self) -> Option<u32> {
+        match self {
+            Metric::Percentile(percent) => Some(u32::from(percent) * PERCENT),
+            Metric::Quantile(ppm) => Some(ppm),
+            _ => None,
+        }
+    }
+
     /// Returns true for a time, and false for a count.
     pub fn is_latency(self) -> bool {
-        matches!(self, Metric::Mean | Metric::Percentile(_))
+        matches!(self, Metric::Mean | Metric::Percentile(_) | Metric::Quantile(_))
     }
 
     /// Returns true if it counts the requests that have ended in some way.
@@ -82,6 +105,8 @@ pub struct Meter {
     /// A sample for the end of each slice before the last of `slices`.
     past: Chunks<Sample>,
     last_failed: Option<u64>,
+    stale_reads: u64,
+    last_stale: Option<u64>,
 }
 
 /// The second before a time. Counts are rates: in the first second of a run they are scaled up.
@@ -174,11 +199,11 @@ impl Counts {
     }
 
     fn percentile(&self, percent: u8) -> Option<Time> {
-        Some(self.group(percent)?.most)
+        Some(self.group(u32::from(percent) * PERCENT)?.most)
     }
 
-    fn group(&self, percent: u8) -> Option<&Group> {
-        self.latencies.nth((self.answered * u64::from(percent)).div_ceil(100))
+    fn group(&self, ppm: u32) -> Option<&Group> {
+        self.latencies.nth((self.answered * u64::from(ppm)).div_ceil(1_000_000))
     }
 
     /// The counts as a sample, scaled up to a second if they cover only so many slices.
@@ -206,7 +231,7 @@ impl Meter {
 
     /// A metric of the last second that ends with a whole [`SLICE`].
     pub fn recent(&self, metric: Metric, now: Time) -> Option<u64> {
-        let needs_latencies = matches!(metric, Metric::Percentile(_));
+        let needs_latencies = metric.quantile().is_some();
         self.read(&self.sum(last_second(now), needs_latencies), metric)
     }
 
@@ -234,12 +259,23 @@ impl Meter {
 
     /// The request whose latency is that percentile of the whole run.
     pub(crate) fn example(&self, percent: u8) -> Option<u64> {
-        Some(self.total.group(percent)?.request)
+        Some(self.total.group(u32::from(percent) * PERCENT)?.request)
     }
 
     /// The last request that was refused or timed out.
     pub(crate) fn last_failed(&self) -> Option<u64> {
         self.last_failed
+    }
+
+    /// The number of stale reads that the engine has counted, and the request of the last one.
+    #[doc(hidden)]
+    pub fn stale_reads(&self) -> (u64, Option<u64>) {
+        (self.stale_reads, self.last_stale)
+    }
+
+    pub(crate) fn read_stale(&mut self, request: u64) {
+        self.stale_reads += 1;
+        self.last_stale = Some(request);
     }
 
     /// Returns true if a request has arrived and not ended.
@@ -357,6 +393,7 @@ impl Meter {
             Metric::Open => self.open.len() as u64,
             Metric::Mean => counts.latency_sum.checked_div(counts.answered)?,
             Metric::Percentile(percent) => counts.percentile(percent)?,
+            Metric::Quantile(ppm) => counts.group(ppm)?.most,
         })
     }
 }
@@ -386,6 +423,8 @@ mod tests {
         latencies.into_iter().for_each(|it| meter.end(it, Fate::Answered, it));
         let found = [5, 30, 40, 50, 100].map(|it| meter.total(Metric::Percentile(it)));
         assert_eq!(found, [15, 20, 20, 35, 50].map(Some));
+        let found = [399_000, 401_000, 999_000].map(|it| meter.total(Metric::of_quantile(it)));
+        assert_eq!(found, [20, 35, 50].map(Some));
         assert_eq!(meter.total(Metric::Mean), Some(32));
     }
 

@@ -79,6 +79,7 @@ impl<W: Workload> Protocol for UserCode<W> {
         cost: |monitor| monitor.cost(),
         source_line: |state, number| *state.lines.get(u64::from(number).checked_sub(1)?)?,
     });
+    const IGNORES_KEYS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = W;

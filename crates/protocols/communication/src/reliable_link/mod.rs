@@ -141,6 +141,7 @@ impl Protocol for ReliableLink {
         Need::on(Param::FLOOR.name, Param::ACKS.name),
         Need::on(Param::FLOOR.name, Param::ADAPTIVE.name),
     ];
+    const IGNORES_KEYS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

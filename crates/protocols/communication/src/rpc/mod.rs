@@ -171,6 +171,7 @@ impl Protocol for Rpc {
         Need::one_of(Flaw::RememberedWhenDone.id(), Param::AT_MOST_ONCE.name, &["at_most_once"]),
         Need::one_of(Flaw::RestartUnnoticed.id(), Param::AT_MOST_ONCE.name, &["at_most_once"]),
     ];
+    const IGNORES_KEYS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

@@ -176,6 +176,7 @@ impl Protocol for WorkQueue {
         Need::one_of(Param::VISIBILITY.name, Param::ACK_AFTER_WORK.name, &["after"]),
         Need::one_of(Param::MAX_RECEIVES.name, Param::ACK_AFTER_WORK.name, &["after"]),
     ];
+    const IGNORES_KEYS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

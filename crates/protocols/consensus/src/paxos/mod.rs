@@ -155,6 +155,7 @@ impl Protocol for Paxos {
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::TimedOut.id()];
     const SENT_ONCE: &'static [&'static str] = &["Prepare", "Accept"];
+    const IGNORES_KEYS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Consensus;

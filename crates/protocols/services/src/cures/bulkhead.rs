@@ -7,9 +7,14 @@ pub struct Bulkhead {
 }
 
 impl Bulkhead {
+    /// Returns true if fewer than `limit` permits are taken.
+    pub fn has_room(self, limit: Option<u32>) -> bool {
+        limit.is_none_or(|limit| self.taken < limit)
+    }
+
     /// Takes a permit. Returns false if `limit` of them are taken.
     pub fn acquire(&mut self, limit: Option<u32>) -> bool {
-        let is_free = limit.is_none_or(|limit| self.taken < limit);
+        let is_free = self.has_room(limit);
         self.taken += u32::from(is_free);
         is_free
     }

@@ -3,12 +3,14 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use super::super::cures::{Backoff, Breaker, BreakerRule, Bulkhead, Phase, RetryBudget};
+use super::super::overdue::Overdue;
 use super::env::{Engine, Env};
 use super::info::Note;
 use super::messages::{Ask, Failure, Msg, Outcome, Timer};
 use super::nodes::Nodes;
 use super::plan::Plan;
 use super::routes::Routes;
+use super::stale::{self, StaleRead};
 use super::trace;
 use interleave_design::{Access, Call, Details, Guards, Kind, Part};
 use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
@@ -38,6 +40,9 @@ pub struct Caller {
     pub refused: u64,
     /// The calls that have failed without failing their requests.
     pub unnoticed: u64,
+    /// The last stale read of a call whose answer goes to no user.
+    pub last_stale: Option<StaleRead>,
+    overdue: Unhashed<Overdue>,
 }
 
 #[derive(Clone, Debug, Default, Hash)]
@@ -118,8 +123,19 @@ pub fn longest_call(call: &Call) -> Time {
 impl Caller {
     pub fn new(plan: &Plan, part: &Part) -> Caller {
         let (routes, cures) = (Routes::new(plan, part), vec![Cures::default(); part.calls.len()]);
-        let (open, ended) = Default::default();
-        Caller { routes, cures, open, last_id: 0, ended, retries: 0, refused: 0, unnoticed: 0 }
+        let (open, ended, overdue) = Default::default();
+        Caller {
+            routes,
+            cures,
+            open,
+            last_id: 0,
+            ended,
+            retries: 0,
+            refused: 0,
+            unnoticed: 0,
+            last_stale: None,
+            overdue,
+        }
     }
 
     /// What a crash leaves.
@@ -167,14 +183,20 @@ impl Caller {
         if self.open.get(&id).is_some_and(|open| open.attempt.is_some()) {
             env.cx.cancel_timer_for(Timer::Timeout, id);
             self.settle(id, reply, env);
+        } else if self.overdue.take(id) && matches!(reply, Reply::Ended(Ok(_))) {
+            env.cx.count_served();
         }
     }
 
     pub fn on_timeout<P: Engine>(&mut self, id: u64, env: &mut Env<'_, '_, P>) {
-        let Some(&Open { ask, attempt: Some(Attempt { to, heard, .. }), .. }) = self.open.get(&id)
+        let Some(&Open { ask, ref leg, attempt: Some(Attempt { to, heard, .. }), .. }) =
+            self.open.get(&id)
         else {
             return;
         };
+        if ask.is_last && matches!(leg, Leg::Callee(_)) {
+            self.overdue.add(id);
+        }
         let visit = Visit::Call(env.cx.me(), id);
         env.cx.trace(ask.number, || Waypoint::TimeOut(visit));
         env.cx.report(Note::TimedOut, || [to.into()]);
@@ -195,7 +217,8 @@ impl Caller {
         let (plan, calls) = (env.plan, &env.part.calls);
         let call = &calls[usize::from(open.call)];
         let Some(cache) = call.cache.filter(|_| !matches!(open.leg, Leg::Callee(_))) else {
-            let Some(to) = self.routes.pick(call, open.ask, open.last, env) else {
+            let blocked = self.blocked(open.ask, env);
+            let Some(to) = self.routes.pick(call, open.ask, (blocked, open.last), env) else {
                 open.trace_skipped(call.callee, "no node is ready", env);
                 return self.leave_callee(open, Err(Failure::NoCallee), env);
             };
@@ -227,6 +250,19 @@ impl Caller {
                 self.after_cache(open, None, Reply::Ended(Err(Failure::NoCallee)), env)
             }
         }
+    }
+
+    /// The servers of a balancer whose breaker or bulkhead would refuse an attempt now.
+    fn blocked<P: Engine>(&self, ask: Ask, env: &Env<'_, '_, P>) -> Nodes {
+        if env.part.kind != Kind::Balancer {
+            return Nodes::NONE;
+        }
+        let calls = env.part.calls.iter().zip(&self.cures).filter(|(call, cures)| {
+            let passes = cures.breaker.would_admit(env.cx.monotonic())
+                && cures.bulkhead.has_room(call.guards.bulkhead);
+            call.is_for(ask.request.into()) && !passes
+        });
+        calls.fold(Nodes::NONE, |all, (call, _)| all | env.plan.nodes(call.callee))
     }
 
     /// Sends an attempt to a node of the callee, if its bulkhead and its breaker let it pass.
@@ -302,7 +338,7 @@ impl Caller {
         match (std::mem::replace(&mut open.leg, Leg::Callee(None)), reply) {
             (Leg::Forget(outcome), _)
             | (_, Reply::Ended(outcome @ (Ok(_) | Err(Failure::Fetch)))) => {
-                self.end(&open, outcome, env.part)
+                self.end(&open, outcome, env)
             }
             (_, Reply::Miss(lease)) => {
                 self.attempt(Open { leg: Leg::Callee(node.map(|it| (it, lease))), ..open }, env)
@@ -380,10 +416,21 @@ impl Caller {
             }
             _ => {}
         }
-        self.end(&open, outcome, env.part);
+        self.end(&open, outcome, env);
     }
 
-    fn end(&mut self, open: &Open, outcome: Outcome, part: &Part) {
+    fn end<P: Engine>(&mut self, open: &Open, mut outcome: Outcome, env: &mut Env<'_, '_, P>) {
+        let part = env.part;
+        if let Ok(receipts) = &mut outcome {
+            stale::mark_missed(open.ask, receipts);
+            // These receipts go no further, so the users cannot judge them.
+            if (open.owner.is_none() || part.kind == Kind::Queue)
+                && let Some(read) = StaleRead::find(open.ask, receipts, &[])
+            {
+                read.report(*open.parent, env);
+                self.last_stale = Some(read);
+            }
+        }
         self.unnoticed +=
             u64::from(outcome.is_err() && !part.calls[usize::from(open.call)].is_needed());
         self.ended.extend(open.owner.map(|owner| Ended { owner, call: open.call, outcome }));

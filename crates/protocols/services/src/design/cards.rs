@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::super::server::millis;
-use super::super::users::{self, USERS};
+use super::super::users;
 use super::machine::{Machine, Own};
 use super::node::{Node, authority, lost_writes};
 use super::nodes::Nodes;
@@ -192,7 +192,7 @@ impl<'a> Sight<'a> {
             card.tone = Tone::Violated;
             card.push_front("failed", users::failed(truth));
         }
-        let stale = self.states[USERS.index()].users().map_or(0, |users| users.stale_reads);
+        let stale = truth.meter().map_or(0, |meter| meter.stale_reads().0);
         let lost = lost_writes(self.plan, self.states);
         for (topic, count, noun) in [("lost", lost, "lost write"), ("stale", stale, "stale read")] {
             match count {

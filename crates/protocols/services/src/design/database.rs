@@ -1,7 +1,8 @@
 //! A node of a database: its queries, and the replication from a primary to its replicas.
 //!
-//! The primary sends each write once. A replica that makes no progress, or that follows another
-//! primary's history, gets a snapshot.
+//! The primary sends each write once, and asks a replica that stays behind whether it lacks any. One that
+//! does, or that follows another primary's history, gets a snapshot. Only a question that was sent after
+//! a snapshot can lead to the next one, so a slow link carries one at a time.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -12,6 +13,7 @@ use super::info::Note;
 use super::jobs::Jobs;
 use super::messages::{Ask, Failure, Msg, Receipt, Timer};
 use super::nodes::Nodes;
+use super::replay::{REPLAY, Replay};
 use super::store::{Batch, Store};
 use super::trace;
 use interleave_design::{Access, DatabaseRules, Reads};
@@ -21,8 +23,6 @@ use interleave_sim::request::{Wait, Waypoint};
 
 /// The time between two looks at the replicas' progress.
 pub const REPAIR_PERIOD: Time = 500 * MILLISECOND;
-/// The most batches that a replica keeps while it waits for an earlier one. A snapshot replaces them.
-const EARLY_MAX: usize = 1_000;
 
 /// A primary or a replica.
 #[derive(Clone, Debug, Hash)]
@@ -39,8 +39,9 @@ pub struct Database {
     replicas: BTreeMap<NodeId, Progress>,
     /// The synchronous writes that wait for replicas: their positions and jobs.
     unconfirmed: VecDeque<(u64, u64)>,
-    /// A replica's batches that have overtaken others, by the position that they follow.
-    early: BTreeMap<u64, Batch>,
+    replay: Replay,
+    /// True while applying a write has a connection or waits for one.
+    is_applying: bool,
 }
 
 /// What a primary knows of a replica.
@@ -52,11 +53,13 @@ struct Progress {
     due: u64,
     /// For how long it has lacked writes without an answer, in whole periods.
     silence: Time,
+    /// The number of snapshots that were sent to it.
+    round: u64,
 }
 
 impl Database {
     pub fn new(rules: DatabaseRules, shard: usize, is_primary: bool) -> Database {
-        let (unsent, replicas, unconfirmed, early) = Default::default();
+        let (unsent, replicas, unconfirmed, replay) = Default::default();
         let (rules, shard, store) = (Unhashed(rules), shard as u8, Store::new(1));
         Database {
             rules,
@@ -67,7 +70,8 @@ impl Database {
             unsent,
             replicas,
             unconfirmed,
-            early,
+            replay,
+            is_applying: false,
         }
     }
 
@@ -150,15 +154,59 @@ impl Database {
         &mut self,
         from: NodeId,
         batch: Batch,
+        jobs: &mut Jobs,
         env: &mut Env<'_, '_, P>,
     ) {
         if batch.epoch != self.store.epoch || self.is_primary || self.is_blank {
             return;
         }
-        if self.early.len() < EARLY_MAX || batch.after <= self.store.position {
-            self.early.insert(batch.after, batch);
+        self.replay.add(from, batch, &self.store);
+        self.start_replay(jobs, env);
+    }
+
+    /// Applies a write whose time is over. The next one goes ahead of the queries that wait.
+    pub fn on_applied<P: Engine>(
+        &mut self,
+        worker: u64,
+        jobs: &mut Jobs,
+        env: &mut Env<'_, '_, P>,
+    ) {
+        if let Some(primary) = self.replay.apply(&mut self.store) {
+            self.tell_position(primary, env);
         }
-        self.catch_up(from, env);
+        self.is_applying = false;
+        self.start_replay(jobs, env);
+        jobs.free_own(worker, env);
+    }
+
+    /// The number of writes that it has received and not applied.
+    pub fn unapplied(&self) -> u64 {
+        self.replay.end(&self.store) - self.store.position
+    }
+
+    /// Tells a primary whether the writes up to a position have arrived.
+    pub fn on_compare<P: Engine>(
+        &self,
+        from: NodeId,
+        (epoch, position): (u64, u64),
+        round: u64,
+        env: &mut Env<'_, '_, P>,
+    ) {
+        if self.outranks(epoch) {
+            return;
+        }
+        if self.is_blank || (self.store.epoch, self.replay.end(&self.store)) < (epoch, position) {
+            return env.cx.send(from, Msg::Behind { round });
+        }
+        self.tell_position(from, env);
+    }
+
+    /// Sends a snapshot to a replica, unless it has had no chance to get the last one.
+    pub fn on_behind<P: Engine>(&mut self, from: NodeId, round: u64, env: &mut Env<'_, '_, P>) {
+        if let Some(progress) = self.replicas.get_mut(&from).filter(|it| it.round == round) {
+            progress.round += 1;
+            env.cx.send(from, Msg::Snapshot(Rc::new(self.store.clone())));
+        }
     }
 
     pub fn on_snapshot<P: Engine>(
@@ -168,19 +216,21 @@ impl Database {
         jobs: &mut Jobs,
         env: &mut Env<'_, '_, P>,
     ) {
-        if store.epoch < self.store.epoch + u64::from(self.is_primary) {
+        if self.outranks(store.epoch) {
             return;
         }
         if store.epoch > self.store.epoch {
             self.step_down(jobs, env);
-            self.early.clear();
+            self.replay = Replay::default();
         }
         if self.is_blank || (store.epoch, store.position) > (self.store.epoch, self.store.position)
         {
             (self.store, self.is_blank) = (store.clone(), false);
             env.cx.report(Note::Restored, || [from.into()]);
         }
-        self.catch_up(from, env);
+        self.replay.follow(from, &self.store);
+        self.start_replay(jobs, env);
+        self.tell_position(from, env);
     }
 
     /// Notes how far a replica has come. One that is blank says so with the epoch 0.
@@ -203,13 +253,15 @@ impl Database {
         self.confirm(jobs, env);
     }
 
-    /// Sends a snapshot to each replica that lacks what was sent a period ago.
+    /// Asks each replica that has not confirmed what was sent a period ago.
     pub fn repair<P: Engine>(&mut self, env: &mut Env<'_, '_, P>) {
         let sent = self.sent();
         for (replica, progress) in &mut self.replicas {
-            if progress.position < Some(std::mem::replace(&mut progress.due, sent)) {
+            let position = std::mem::replace(&mut progress.due, sent);
+            if progress.position < Some(position) {
                 progress.silence += REPAIR_PERIOD;
-                env.cx.send(*replica, Msg::Snapshot(Rc::new(self.store.clone())));
+                let (epoch, round) = (self.store.epoch, progress.round);
+                env.cx.send(*replica, Msg::Compare { epoch, position, round });
             }
         }
         let primary = env.directory.shards[usize::from(self.shard)].primary;
@@ -231,7 +283,11 @@ impl Database {
             (self.is_primary, self.is_blank) = (true, false);
             env.cx.report(Note::Promoted, || [roles.epoch.into()]);
             self.meet_replicas(env);
-            self.repair(env);
+            // No other node has the new epoch, so there is no need to ask.
+            for replica in Vec::from_iter(self.replicas.keys().copied()) {
+                self.on_behind(replica, 0, env);
+            }
+            env.cx.set_timer(Timer::Repair, REPAIR_PERIOD, REPAIR_PERIOD);
         }
         self.confirm(jobs, env);
     }
@@ -257,9 +313,10 @@ impl Database {
     fn meet_replicas<P: Engine>(&mut self, env: &Env<'_, '_, P>) {
         let others = env.plan.shards[usize::from(self.shard)].nodes - Nodes::one(env.cx.me());
         let position = ((self.store.epoch, self.store.position) == (1, 0)).then_some(0);
+        let due = self.store.position;
         self.replicas = others
             .iter()
-            .map(|node| (node, Progress { position, ..Progress::default() }))
+            .map(|node| (node, Progress { position, due, ..Progress::default() }))
             .collect();
     }
 
@@ -275,21 +332,21 @@ impl Database {
         }
     }
 
-    /// Applies the batches that fit, and tells the primary.
-    fn catch_up<P: Engine>(&mut self, primary: NodeId, env: &mut Env<'_, '_, P>) {
-        while let Some(first) =
-            self.early.first_entry().filter(|it| *it.key() <= self.store.position)
-        {
-            let batch = first.remove();
-            let known = (self.store.position - batch.after).min(batch.writes.len() as u64);
-            for (key, version) in &batch.writes[known as usize..] {
-                self.store.write(*key, *version);
-            }
+    /// Asks for a connection to apply the next write, unless there is none or it has asked.
+    fn start_replay<P: Engine>(&mut self, jobs: &mut Jobs, env: &mut Env<'_, '_, P>) {
+        if !self.replay.is_empty() && !std::mem::replace(&mut self.is_applying, true) {
+            jobs.station.offer_own(REPLAY, self.rules.apply, env.cx);
         }
-        env.cx.send(
-            primary,
-            Msg::Replicated { epoch: self.store.epoch, position: self.store.position },
-        );
+    }
+
+    fn tell_position<P: Engine>(&self, primary: NodeId, env: &mut Env<'_, '_, P>) {
+        let Store { epoch, position, .. } = self.store;
+        env.cx.send(primary, Msg::Replicated { epoch, position });
+    }
+
+    /// Returns true if a node is no primary that this one would follow.
+    fn outranks(&self, epoch: u64) -> bool {
+        epoch < self.store.epoch + u64::from(self.is_primary)
     }
 
     fn step_down<P: Engine>(&mut self, jobs: &mut Jobs, env: &mut Env<'_, '_, P>) {
@@ -304,6 +361,6 @@ impl Database {
         for (_, job) in &self.unconfirmed {
             jobs.answer(*job, Err(Failure::WrongNode), env);
         }
-        *self = Database { is_primary: false, ..self.crashed() };
+        *self = Database { is_primary: false, is_applying: self.is_applying, ..self.crashed() };
     }
 }

@@ -16,7 +16,7 @@ pub const INFO: &Info = &Info {
     title: "Your own design",
     summary: "Compose balancers, services, caches, databases and queues, put them under load, and find where they break.",
     reference: "Beyer et al., Site Reliability Engineering, 2016; Nygard, Release It!, 2007",
-    revision: 2,
+    revision: 3,
     servers: Count { default: 1, min: 1, max: NODES_MAX },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[],
@@ -166,7 +166,8 @@ impl Flaws {
 
 interleave_sim::properties! {
     pub(super) enum Property {
-        /// A read returns at least the version of its user's last acknowledged write.
+        /// A read returns at least the version of its user's last acknowledged write, and of
+        /// a write that its own request has made before.
         ReadYourWrites = "read_your_writes" {
             kind: Always,
             title: "Users read their own writes",

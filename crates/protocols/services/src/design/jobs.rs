@@ -8,7 +8,7 @@ use super::info::Note;
 use super::messages::{Ask, Failure, Msg, Outcome, Receipt, Timer};
 use super::trace;
 use interleave_blocks::station::{Size, Station};
-use interleave_design::{Kind, Mode, Part, WHOLE, Work};
+use interleave_design::{Call, Kind, Mode, Part, WHOLE, Work};
 use interleave_model::types::{NodeId, SECOND, Time};
 use interleave_model::view::Value;
 use interleave_sim::action::Delay;
@@ -55,6 +55,12 @@ impl Job {
 /// Returns true with a probability in millionths.
 pub fn happens<P: Protocol>(share: u32, cx: &mut Cx<'_, P>) -> bool {
     share == WHOLE || share > 0 && cx.choose(WHOLE) < share
+}
+
+/// Returns true if a request needs a call of a part, and none after it.
+fn is_last_call(part: &Part, index: usize, ask: Ask) -> bool {
+    let is_needed = |call: &Call| call.is_for(ask.request.into()) && call.is_needed();
+    part.kind == Kind::Balancer || part.calls.iter().rposition(is_needed) == Some(index)
 }
 
 /// Draws a service time.
@@ -150,9 +156,12 @@ impl Jobs {
                 continue;
             }
             let owner = (call.mode != Mode::Async).then_some(id);
-            for _ in 0..call.times {
+            let is_promised = job.ask.is_promised && owner.is_some();
+            let is_last = job.ask.is_last && is_last_call(env.part, index, job.ask);
+            for nth in 1..=call.times {
                 job.open += u16::from(owner.is_some());
-                caller.start((owner, job.visit()), index, job.ask, env);
+                let ask = Ask { is_promised, is_last: is_last && nth == call.times, ..job.ask };
+                caller.start((owner, job.visit()), index, ask, env);
             }
             if env.part.kind == Kind::Balancer {
                 job.next = calls.len() as u8;
@@ -171,6 +180,11 @@ impl Jobs {
         let (job, call) =
             (self.jobs.get_mut(&ended.owner)?, &env.part.calls[usize::from(ended.call)]);
         job.open -= 1;
+        for receipt in ended.outcome.iter().flatten() {
+            if let Receipt::Wrote { shard, .. } = *receipt {
+                job.ask.wrote |= 1 << env.plan.shards[usize::from(shard)].part;
+            }
+        }
         match ended.outcome {
             Ok(receipts) if job.receipts.is_empty() => job.receipts = receipts,
             Ok(receipts) => job.receipts.extend(receipts),
@@ -220,11 +234,21 @@ impl Jobs {
         }
     }
 
+    /// Gives a worker that has done the node's own work to the next job that waits.
+    pub fn free_own<P: Engine>(&mut self, worker: u64, env: &mut Env<'_, '_, P>) {
+        self.trace_next(env);
+        self.station.finish_own(worker, env.cx);
+    }
+
     /// Gives a worker to the next job that waits, and returns the job that had it.
     fn free<P: Engine>(&mut self, worker: u64, env: &mut Env<'_, '_, P>) -> Option<u64> {
+        self.trace_next(env);
+        self.station.finish(worker, env.cx)
+    }
+
+    fn trace_next<P: Engine>(&self, env: &mut Env<'_, '_, P>) {
         if let Some(next) = self.station.waiting().next() {
             self.trace(*next, env.cx, |visit| Waypoint::Waits(visit, Wait::Work));
         }
-        self.station.finish(worker, env.cx)
     }
 }

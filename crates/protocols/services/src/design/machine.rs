@@ -13,6 +13,7 @@ use super::jobs::{Jobs, happens};
 use super::messages::{Ask, Failure, Msg, Outcome, Timer};
 use super::plan::Plan;
 use super::queue::Queue;
+use super::replay::REPLAY;
 use super::service::{Duty, Replica};
 use super::users::Users;
 use interleave_design::{Details, Kind};
@@ -110,10 +111,7 @@ impl Machine {
         match (msg, own) {
             (Msg::Call { id, ask }, _) => self.on_call((from, id), ask, env),
             (Msg::Answer { id, receipts }, _) => {
-                if env.part.kind == Kind::Users {
-                    env.cx.count_served();
-                }
-                caller.on_reply(id, Reply::Ended(Ok(receipts)), env);
+                caller.on_reply(id, Reply::Ended(Ok(receipts)), env)
             }
             (Msg::Error { id, why }, _) => caller.on_reply(id, Reply::Ended(Err(why)), env),
             (Msg::Miss { id, lease }, _) => caller.on_reply(id, Reply::Miss(lease), env),
@@ -122,13 +120,19 @@ impl Machine {
                 cache.on_fill(ask, lease, value, jobs, env)
             }
             (Msg::Replicate(batch), Own::Database(database)) => {
-                database.on_replicate(from, batch, env)
+                database.on_replicate(from, batch, jobs, env)
             }
             (Msg::Snapshot(store), Own::Database(database)) => {
                 database.on_snapshot(from, &store, jobs, env)
             }
             (Msg::Replicated { epoch, position }, Own::Database(database)) => {
                 database.on_replicated(from, (epoch, position), jobs, env)
+            }
+            (Msg::Compare { epoch, position, round }, Own::Database(database)) => {
+                database.on_compare(from, (epoch, position), round, env)
+            }
+            (Msg::Behind { round }, Own::Database(database)) => {
+                database.on_behind(from, round, env)
             }
             (Msg::Orders(_), Own::Database(database)) => database.on_orders(jobs, env),
             (Msg::Orders(_), Own::Service(replica)) => replica.on_orders(env),
@@ -139,6 +143,11 @@ impl Machine {
     /// Handles a timer. Only some kinds have a key.
     pub fn on_timer<P: Engine>(&mut self, timer: Timer, key: u64, env: &mut Env<'_, '_, P>) {
         match (timer, &mut self.own) {
+            (Timer::Work, Own::Database(database))
+                if self.jobs.station.served(key) == Some(&REPLAY) =>
+            {
+                database.on_applied(key, &mut self.jobs, env)
+            }
             (Timer::Work, _) => self.on_worked(key, env),
             (Timer::Timeout, _) => self.caller.on_timeout(key, env),
             (Timer::Backoff, _) => self.caller.on_backoff(key, env),

@@ -34,6 +34,10 @@ interleave_sim::messages! {
         Report(Report),
         /// The control says which nodes are primaries, and which replicas are to run.
         Orders(Rc<Directory>),
+        /// Have you got my writes up to this position? The round counts the snapshots sent to you.
+        Compare { epoch: u64, position: u64, round: u64 },
+        /// No, and I cannot get there with the writes that I have.
+        Behind { round: u64 } as reply,
     }
 }
 
@@ -72,6 +76,12 @@ pub struct Ask {
     /// 0 for an ordinary call. Otherwise it goes to a cache beside the callee of that number, where
     /// a read is a lookup and a write removes the key.
     pub beside: u8,
+    /// The databases that the request has written before this call, a bit for each part.
+    pub wrote: u64,
+    /// False after a call with `mode=async`, whose writes the user's answer does not acknowledge.
+    pub is_promised: bool,
+    /// True if the user's request needs no further work after this call.
+    pub is_last: bool,
 }
 
 /// What a request has read or written. A value is the list of the reads from which it was made.
@@ -79,6 +89,8 @@ pub struct Ask {
 pub enum Receipt {
     /// This version of the key was read from a database.
     Read { part: u8, version: u64 },
+    /// Such a read has missed a write of its own request. No value keeps this receipt.
+    Missed { part: u8, version: u64 },
     /// The key was written at this place in the history of a shard.
     Wrote { shard: u8, epoch: u64, position: u64 },
     /// A queue has taken a message, whose consumers will write to these parts, a bit for each.

@@ -14,8 +14,8 @@
 //!
 //! ## Messages
 //! `Call`, and `Answer`, `Miss` or `Error`; `Fill` for a cache. `Probe` and `Alive` for health.
-//! `Replicate`, `Snapshot` and `Replicated` within a database. `Report` and `Orders` for the
-//! `control`, which decides on failover and autoscaling.
+//! `Replicate`, `Replicated`, `Compare`, `Behind` and `Snapshot` within a database. `Report` and
+//! `Orders` for the `control`, which decides on failover and autoscaling.
 //!
 //! ## Guarantees
 //! No request vanishes, no expired value is served, and queues keep their messages.
@@ -29,11 +29,13 @@
 //! ## What is left out
 //! A crashed node is silent, and refuses no connection. No call is cancelled, and there are no
 //! deadlines or hedges (see `microservices`). All calls of a request use its one key, and all writes
-//! can be repeated. Reads and writes take the same time, and a replica applies writes in none. There
-//! are no transactions, and one primary takes all writes of a shard. The replicas of a queue do not
-//! copy each other's messages. Balancers and queues need no time unless `serve` gives them some. The
-//! users and the control are single nodes outside of all regions. A replica that autoscaling has
-//! not started is a machine that runs and reports, but takes no requests.
+//! can be repeated. Reads and writes take the same time. A snapshot is installed in no time, and a
+//! promoted replica drops the writes that it has not applied. Workers and connections never compete
+//! for cores or locks. There are no transactions, and one primary takes all writes of a shard. The
+//! replicas of a queue do not copy each other's messages. Balancers and queues need no time unless
+//! `serve` gives them some. The users and the control are single nodes outside of all regions. A
+//! replica that autoscaling has not started is a machine that runs and reports, but takes no
+//! requests.
 //!
 //! ## Reference
 //! Beyer et al., "Site Reliability Engineering", chapters 20 to 22. Nygard, "Release It!", the
@@ -50,6 +52,7 @@ mod directory;
 mod env;
 mod info;
 mod jobs;
+mod ledger;
 mod lru;
 mod machine;
 mod messages;
@@ -59,9 +62,11 @@ mod plan;
 mod properties;
 mod queue;
 mod recovery;
+mod replay;
 mod routes;
 mod rules;
 mod service;
+mod stale;
 mod store;
 mod stories;
 mod table;

@@ -2,10 +2,14 @@
 
 use std::rc::Rc;
 
+use super::super::users::USERS;
 use super::control::Control;
 use super::database::Database;
+use super::ledger::Ledger;
 use super::machine::{Machine, Own};
+use super::nodes::Nodes;
 use super::plan::Plan;
+use super::store::Store;
 use super::users::Users;
 use interleave_model::types::NodeId;
 
@@ -57,10 +61,33 @@ pub fn authority<'a>(
     nodes.max_by_key(|(_, it)| (!it.is_blank, it.store.epoch, it.store.position, it.is_primary))
 }
 
+/// The ledgers of the users and of all brokers.
+pub fn ledgers<'a>(plan: &Plan, states: &'a [Rc<Node>]) -> impl Iterator<Item = &'a Ledger> {
+    let nodes = plan.brokers | Nodes::one(USERS);
+    nodes.iter().filter_map(|node| match states[node.index()].own()? {
+        Own::Users(users) => Some(&users.ledger),
+        Own::Queue(queue) => Some(&queue.ledger),
+        _ => None,
+    })
+}
+
+/// The request of each acknowledged write to a shard that is not in the history of a store.
+pub fn lost_from<'a>(
+    plan: &'a Plan,
+    states: &'a [Rc<Node>],
+    store: &'a Store,
+    shard: usize,
+) -> impl Iterator<Item = u64> {
+    let users = states[USERS.index()].users();
+    let missing = ledgers(plan, states).flat_map(move |ledger| ledger.missing_from(store, shard));
+    missing.filter(move |request| users.is_some_and(|users| users.has_answer(*request)))
+}
+
 /// The number of acknowledged writes that databases and queues have lost.
 pub fn lost_writes(plan: &Plan, states: &[Rc<Node>]) -> u64 {
     let from_shard = |shard| {
-        Some(states[0].users()?.missing_from(&authority(plan, shard, states)?.1.store, shard))
+        let (_, database) = authority(plan, shard, states)?;
+        Some(lost_from(plan, states, &database.store, shard).count() as u64)
     };
     let from_queues = states.iter().filter_map(|node| match node.own()? {
         Own::Queue(queue) => Some(queue.lost),

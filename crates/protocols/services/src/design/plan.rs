@@ -16,6 +16,8 @@ pub struct Plan {
     pub shards: Vec<Shard>,
     /// The nodes that report to the control: those that it directs, and their callers.
     pub reporters: Nodes,
+    /// The nodes of all queues.
+    pub brokers: Nodes,
     /// The connection that each part lacks.
     pub gaps: Vec<Option<Gap>>,
     /// The nodes of each part.
@@ -66,15 +68,16 @@ impl Plan {
             }
         }
         let gaps = (0..parts.len()).map(|part| blueprint.gap(part)).collect();
-        let mut written = Written::new();
+        let (mut written, mut brokers) = (Written::new(), Nodes::NONE);
         for queue in (0..parts.len()).filter(|part| parts[*part].kind == Kind::Queue) {
+            brokers = brokers | members[queue];
             for request in 0..blueprint.requests.len() {
                 for access in [Access::Read, Access::Write] {
                     find_written(parts, (queue, request, access), &mut written);
                 }
             }
         }
-        Plan { blueprint, shards, reporters, gaps, members, places, written }
+        Plan { blueprint, shards, reporters, brokers, gaps, members, places, written }
     }
 
     pub fn part(&self, index: usize) -> &Part {

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use super::super::users::{USERS, check_open};
+use super::super::users::check_open;
 use super::info::Property;
 use super::machine::Own;
-use super::node::{Node, authority};
+use super::node::{Node, authority, ledgers, lost_from};
 use super::plan::Plan;
-use super::users::{StaleRead, Users};
+use super::stale::StaleRead;
 use interleave_blocks::phrases::counted;
 use interleave_design::{Access, Details, Kind, Reads};
 use interleave_model::types::{NodeId, NodeNames, Span};
@@ -66,29 +66,22 @@ pub fn check(
     (node, names): (NodeId, NodeNames),
     verdicts: &mut Verdicts,
 ) {
-    let (Some(machine), Some(users)) =
-        (states[node.index()].machine(), states[USERS.index()].users())
-    else {
-        return;
-    };
+    let Some(machine) = states[node.index()].machine() else { return };
     let name = || names.name(node);
-    match (&machine.own, plan.part(machine.part.into()).details) {
-        (Own::Users(_), _) => {
-            check_open(machine.jobs.len(), truth, verdicts);
-            if let Some(StaleRead { number, key, part, missed }) = users.last_stale {
-                verdicts.report(Property::ReadYourWrites, &[USERS], || {
-                    let store = &plan.part(part.into()).name;
-                    format!("request {number} read key {key} of {store} without its user's write of request {missed}")
-                });
-            }
-            if std::mem::replace(&mut monitor.writes, users.writes) != users.writes {
-                (0..plan.shards.len())
-                    .for_each(|it| check_shard(plan, it, users, states, names, verdicts));
-            }
+    let of_users = states[node.index()].users().and_then(|users| users.last_stale);
+    if let Some(read) = of_users.or(machine.caller.last_stale) {
+        verdicts.report(Property::ReadYourWrites, &[node], || describe(read, plan));
+    }
+    if matches!(machine.own, Own::Users(_) | Own::Queue(_)) {
+        let writes = ledgers(plan, states).map(|ledger| ledger.count).sum();
+        if std::mem::replace(&mut monitor.writes, writes) != writes {
+            (0..plan.shards.len()).for_each(|it| check_shard(plan, it, states, names, verdicts));
         }
+    }
+    match (&machine.own, plan.part(machine.part.into()).details) {
+        (Own::Users(_), _) => check_open(machine.jobs.len(), truth, verdicts),
         (Own::Database(_), _) => {
-            plan.shard_of(node)
-                .inspect(|shard| check_shard(plan, *shard, users, states, names, verdicts));
+            plan.shard_of(node).inspect(|shard| check_shard(plan, *shard, states, names, verdicts));
         }
         (Own::Cache(cache), Details::Cache(rules)) => {
             if let Some(ttl) = rules.ttl.filter(|ttl| cache.oldest_hit > *ttl) {
@@ -119,19 +112,27 @@ pub fn check(
     }
 }
 
+fn describe(StaleRead { number, key, part, missed, .. }: StaleRead, plan: &Plan) -> String {
+    let read = format!("request {number} read key {key} of {}", plan.part(part.into()).name);
+    if missed == number {
+        return format!("{read} without the write that it had just made");
+    }
+    format!("{read} without its user's write of request {missed}")
+}
+
 fn check_shard(
     plan: &Plan,
     shard: usize,
-    users: &Users,
     states: &[Rc<Node>],
     names: NodeNames,
     verdicts: &mut Verdicts,
 ) {
     if let Some((node, database)) = authority(plan, shard, states)
-        && users.misses_any(&database.store, shard)
+        && lost_from(plan, states, &database.store, shard).next().is_some()
     {
         verdicts.report(Property::AcknowledgedKept, &[node], || {
-            let lost = counted(users.missing_from(&database.store, shard), "acknowledged write");
+            let lost = lost_from(plan, states, &database.store, shard).count() as u64;
+            let lost = counted(lost, "acknowledged write");
             format!("{} goes on without {lost}", names.name(node))
         });
     }

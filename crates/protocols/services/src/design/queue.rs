@@ -6,6 +6,7 @@ use super::caller::{Caller, Ended};
 use super::env::{Engine, Env};
 use super::info::Note;
 use super::jobs::Jobs;
+use super::ledger::Ledger;
 use super::messages::{Ask, Failure, Receipt};
 use super::trace;
 use interleave_design::QueueRules;
@@ -28,6 +29,8 @@ pub struct Queue {
     pub dead_by_chance: u64,
     /// The messages that went with its disk.
     pub lost: u64,
+    /// What the consumers have written for the messages that it has let go.
+    pub ledger: Ledger,
 }
 
 /// The messages for one consuming service, by their numbers.
@@ -63,6 +66,7 @@ impl Queue {
             dead_letters: 0,
             dead_by_chance: 0,
             lost: 0,
+            ledger: Ledger::default(),
         }
     }
 
@@ -75,7 +79,7 @@ impl Queue {
 
     pub fn wiped(&self) -> Queue {
         let backlogs = vec![Backlog::default(); self.backlogs.len()];
-        Queue { backlogs, lost: self.lost + self.held(), ..*self }
+        Queue { backlogs, lost: self.lost + self.held(), ledger: self.ledger.clone(), ..*self }
     }
 
     /// The messages that wait or that a consumer has.
@@ -109,6 +113,7 @@ impl Queue {
             env.cx.report(Note::Full, || []);
             return jobs.refuse(id, Failure::Full, env);
         }
+        let ask = Ask { is_last: false, ..ask };
         let message = Message { ask, deliveries: 0, taken_at: Unhashed(env.cx.true_time()) };
         for (place, backlog) in
             self.backlogs.iter_mut().enumerate().filter(|(place, _)| takes(*place))
@@ -152,7 +157,10 @@ impl Queue {
         let backlog = &mut self.backlogs[usize::from(ended.call)];
         let Some(message) = backlog.out.remove(&ended.owner) else { return };
         let (number, visit) = (message.ask.number, Visit::Kept(ended.owner));
-        if ended.outcome.is_ok() {
+        if let Ok(receipts) = &ended.outcome {
+            if message.ask.is_promised {
+                self.ledger.record(number, receipts);
+            }
             self.handled += 1;
             env.cx.count_finished(*message.taken_at);
         } else if message.deliveries >= self.rules.deliveries {

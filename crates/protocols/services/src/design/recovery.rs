@@ -146,7 +146,7 @@ fn need(plan: &Plan, index: usize, round_trip: Time, known: &mut [Option<Need>])
         };
     }
     let replication = match part.details {
-        Details::Database(rules) if rules.is_sync => round_trip,
+        Details::Database(rules) if rules.is_sync => round_trip + rules.apply,
         _ => 0,
     };
     total.time += longest_work(part) + replication;

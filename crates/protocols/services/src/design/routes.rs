@@ -74,16 +74,16 @@ impl Routes {
         }
     }
 
-    /// Picks the node for an attempt: a healthy one, another than `last`, and a near one, as far as
-    /// there are such. If all seem down, the health checks may be wrong, so any will do.
+    /// Picks the node for an attempt: one that is not `blocked`, a healthy one, another than `last`, and
+    /// a near one, as far as there are such. If all seem down, the checks may be wrong, so any will do.
     pub fn pick<P: Engine>(
         &mut self,
         call: &Call,
         ask: Ask,
-        last: Nodes,
+        (blocked, last): (Nodes, Nodes),
         env: &mut Env<'_, '_, P>,
     ) -> Option<NodeId> {
-        let mut nodes = Routes::candidates(call, ask, env);
+        let mut nodes = Routes::candidates(call, ask, env).preferring(self.all - blocked);
         nodes = nodes.preferring(self.all - self.down).preferring(self.all - last);
         let mut policy = self.policy;
         match env.plan.part(call.callee).details {

@@ -23,7 +23,7 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted("Fail at once if the breaker is open, or the bulkhead is full.", &[Note::FailedFast.id(), Note::BulkheadFull.id()]),
-            Rule::sends("Call a healthy node of that part, in the same region if there is one.", "Call"),
+            Rule::sends("Call a healthy node of that part, in the same region if there is one. A balancer passes over open breakers.", "Call"),
             Rule::noted("Avoid a node that does not answer, until it does again.", &[Note::Unhealthy.id(), Note::Healthy.id()]),
         ],
     },
@@ -63,7 +63,7 @@ pub const RULES: &[RuleGroup] = &[
         source: "PostgreSQL, Streaming Replication",
         on: &[Trigger::Timer(Timer::Work.id()), Trigger::Timer(Timer::Ship.id())],
         rules: &[Rule::sends(
-            "Send the write to the replicas. If they are synchronous, answer only when they have it.",
+            "Send the write to the replicas. If they are synchronous, answer only when they have applied it.",
             "Replicate",
         )
         .flaws(&[Flaw::AnswersEarly.id()])],

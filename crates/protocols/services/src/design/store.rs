@@ -24,6 +24,13 @@ pub struct Batch {
     pub writes: Rc<[(u32, u64)]>,
 }
 
+impl Batch {
+    /// The position of its last write.
+    pub fn end(&self) -> u64 {
+        self.after + self.writes.len() as u64
+    }
+}
+
 impl Store {
     /// An empty store.
     pub fn new(epoch: u64) -> Store {

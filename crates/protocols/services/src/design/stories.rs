@@ -6,7 +6,8 @@ use interleave_design::CONTROL;
 use interleave_sim::rng::Rng;
 
 /// The messages whose loss or late arrival can confuse a shard.
-const KINDS: [&str; 5] = ["Replicate", "Replicated", "Snapshot", "Report", "Orders"];
+const KINDS: [&str; 7] =
+    ["Replicate", "Replicated", "Compare", "Behind", "Snapshot", "Report", "Orders"];
 
 /// A database whose nodes fail in turn, for a quarter of the runs; most are synchronous.
 pub fn story(flaws: Flaws, rng: &mut Rng) -> Vec<String> {
@@ -39,7 +40,8 @@ fn fault((from, to): (u64, u64), nodes: u64, rng: &mut Rng) -> Vec<String> {
         _ => format!("Data-{}", rng.between(1, nodes)),
     };
     let link = if rng.chance(500_000) { format!("{node} > all") } else { format!("all > {node}") };
-    let (span, kind) = (format!("from {from}ms to {to}ms"), KINDS[rng.below(5) as usize]);
+    let (span, kind) =
+        (format!("from {from}ms to {to}ms"), KINDS[rng.below(KINDS.len() as u64) as usize]);
     let late = format!("{span} delay {link} {kind} {}ms", rng.between(100, 4_000));
     let lasting =
         |start: String, end: &str| vec![format!("at {from}ms {start}"), format!("at {to}ms {end}")];

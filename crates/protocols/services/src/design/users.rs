@@ -3,12 +3,11 @@
 use std::collections::BTreeMap;
 
 use super::env::{Engine, Env};
-use super::info::Note;
+use super::ledger::Ledger;
 use super::messages::{Ask, Failure, Outcome, Receipt};
 use super::plan::Plan;
-use super::store::Store;
+use super::stale::StaleRead;
 use super::table::Table;
-use super::trace;
 use interleave_design::WHOLE;
 use interleave_model::types::Time;
 use interleave_sim::load::{Arrival, Fate};
@@ -20,12 +19,12 @@ use interleave_sim::rng::mix;
 pub struct Users {
     /// For each part, the newest version of each key whose write was acknowledged.
     written: Vec<Table<u64>>,
-    /// The acknowledged writes of each shard and epoch.
-    acknowledged: BTreeMap<(u8, u64), Positions>,
+    /// The writes for which they have waited.
+    pub ledger: Ledger,
+    /// A bit for each request that was answered.
+    answered: Table<u64>,
     /// The requests that have not ended.
     open: BTreeMap<u64, Waiting>,
-    pub writes: u64,
-    pub stale_reads: u64,
     pub last_stale: Option<StaleRead>,
     /// The number of the latest request that failed.
     pub last_failed: Option<u64>,
@@ -38,23 +37,6 @@ struct Waiting {
     since: Time,
     /// The parts in which its key had been written when it began, each with that version.
     known: Vec<(u8, u64)>,
-}
-
-/// A set of positions in the history of a shard.
-#[derive(Clone, Debug, Default, Hash)]
-struct Positions {
-    last: u64,
-    bits: Table<u64>,
-}
-
-/// A read that has missed a write of its own user.
-#[derive(Clone, Copy, Debug, Hash)]
-pub struct StaleRead {
-    pub number: u64,
-    pub key: u32,
-    pub part: u8,
-    /// The number of the request that wrote.
-    pub missed: u64,
 }
 
 impl Users {
@@ -89,7 +71,16 @@ impl Users {
         self.open.insert(number, Waiting { since: env.cx.true_time(), known });
         env.cx.count_attempt();
         env.cx.trace(number, || Waypoint::Begin(format!("{}, key {key}", requests[request].name)));
-        Ask { number, key, request: request as u8, access: requests[request].access, beside: 0 }
+        Ask {
+            number,
+            key,
+            request: request as u8,
+            access: requests[request].access,
+            beside: 0,
+            wrote: 0,
+            is_promised: true,
+            is_last: true,
+        }
     }
 
     /// Ends a request for its user.
@@ -104,55 +95,28 @@ impl Users {
         let Ok(receipts) = outcome else { return self.last_failed = Some(ask.number) };
         self.slowest = self.slowest.max(Some((env.cx.true_time() - waiting.since, ask.number)));
 
-        let mut stale = None;
+        *self.answered.get_mut(ask.number / 64) |= 1 << (ask.number % 64);
+        self.ledger.record(ask.number, receipts);
+        env.cx.count_served();
         for receipt in receipts {
-            match *receipt {
-                Receipt::Read { part, version } => {
-                    let newer = waiting.known.iter().find(|it| it.0 == part && it.1 > version);
-                    stale = stale.or(newer.map(|newer| (newer, version)));
-                }
-                Receipt::Wrote { shard, epoch, position } => {
-                    self.remember(env.plan.shards[usize::from(shard)].part, ask);
-                    let positions = self.acknowledged.entry((shard, epoch)).or_default();
-                    positions.last = positions.last.max(position);
-                    *positions.bits.get_mut(position / 64) |= 1 << (position % 64);
-                    self.writes += 1;
-                }
-                Receipt::Queued { parts } => {
-                    for part in (0..self.written.len()).filter(|part| parts & 1 << part != 0) {
-                        self.remember(part, ask);
-                    }
-                }
+            let parts = match *receipt {
+                Receipt::Wrote { shard, .. } => 1 << env.plan.shards[usize::from(shard)].part,
+                Receipt::Queued { parts } => parts,
+                Receipt::Read { .. } | Receipt::Missed { .. } => continue,
+            };
+            for part in (0..self.written.len()).filter(|part| parts & 1 << part != 0) {
+                self.remember(part, ask);
             }
         }
-        if let Some((&(part, missed), read)) = stale {
-            env.cx.trace(ask.number, || {
-                let (read, part) = (trace::version(read), &env.plan.part(part.into()).name);
-                let text = format!(
-                    "stale read: {read} of {part}, after version {missed} was acknowledged"
-                );
-                trace::bad(Visit::User, text)
-            });
-            self.stale_reads += 1;
-            self.last_stale = Some(StaleRead { number: ask.number, key: ask.key, part, missed });
-            env.cx.report(Note::StaleRead, || [ask.number.into(), ask.key.into(), missed.into()]);
+        if let Some(read) = StaleRead::find(ask, receipts, &waiting.known) {
+            read.report(Visit::User, env);
+            self.last_stale = Some(read);
         }
     }
 
-    /// The number of acknowledged writes to a shard that are not in the history of a store.
-    pub fn missing_from(&self, store: &Store, shard: usize) -> u64 {
-        let epochs = self.acknowledged.range((shard as u8, 0)..=(shard as u8, u64::MAX));
-        let missing = epochs.map(|((_, epoch), positions)| {
-            let beyond = store.end_of(*epoch) + 1..=positions.last;
-            beyond.filter(|it| positions.bits.get(it / 64) & 1 << (it % 64) != 0).count() as u64
-        });
-        missing.sum()
-    }
-
-    /// Returns true if that number is not 0, and takes no time for a long history.
-    pub fn misses_any(&self, store: &Store, shard: usize) -> bool {
-        let mut epochs = self.acknowledged.range((shard as u8, 0)..=(shard as u8, u64::MAX));
-        epochs.any(|((_, epoch), positions)| positions.last > store.end_of(*epoch))
+    /// Returns true if the user of a request has got the answer.
+    pub fn has_answer(&self, request: u64) -> bool {
+        self.answered.get(request / 64) & 1 << (request % 64) != 0
     }
 
     fn remember(&mut self, part: usize, ask: Ask) {

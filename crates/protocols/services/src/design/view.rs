@@ -9,6 +9,7 @@ use super::plan::Plan;
 use super::service::Duty;
 use interleave_design::{Access, Kind};
 use interleave_model::view::{Field, MessageView, NodeView, Value};
+use interleave_sim::meter::Meter;
 use interleave_sim::truth::Truth;
 
 pub fn role(node: &Node) -> Role {
@@ -54,16 +55,17 @@ fn durable(name: &'static str, value: impl Into<Value>) -> Field {
     Field { durable: true, ..field(name, value) }
 }
 
+fn number(request: Option<u64>) -> Value {
+    request.map_or(Value::None, Value::from)
+}
+
 fn fields(machine: &Machine, plan: &Plan) -> Vec<Field> {
     let (Machine { jobs, caller, .. }, part) = (machine, plan.part(machine.part.into()));
-    let number = |request: Option<u64>| request.map_or(Value::None, Value::from);
     let mut fields = match &machine.own {
         Own::Users(users) => vec![
             durable("machines", plan.blueprint.machines()),
-            durable("stale_reads", users.stale_reads),
             durable("slowest", number(users.slowest.map(|(_, request)| request))),
             durable("last_failed", number(users.last_failed)),
-            durable("last_stale", number(users.last_stale.map(|read| read.number))),
         ],
         Own::Balancer(_) | Own::Service(_) => Vec::new(),
         Own::Cache(cache) => vec![
@@ -75,7 +77,11 @@ fn fields(machine: &Machine, plan: &Plan) -> Vec<Field> {
             field("evictions", cache.evictions),
         ],
         Own::Database(database) => {
-            vec![durable("epoch", database.store.epoch), durable("writes", database.store.position)]
+            vec![
+                durable("epoch", database.store.epoch),
+                durable("writes", database.store.position),
+                field("unapplied", database.unapplied()),
+            ]
         }
         Own::Queue(queue) => vec![
             durable("messages", queue.held()),
@@ -106,10 +112,19 @@ fn fields(machine: &Machine, plan: &Plan) -> Vec<Field> {
     fields
 }
 
-/// The age of a queue's oldest message.
+/// The stale reads of all nodes, and the age of a queue's oldest message.
 pub fn true_fields(node: &Node, truth: Truth<'_>) -> Vec<Field> {
-    let Some(Own::Queue(queue)) = node.own() else { return Vec::new() };
-    vec![durable("oldest", Value::Duration(queue.oldest().map_or(0, |since| truth.now() - since)))]
+    match node.own() {
+        Some(Own::Users(_)) => {
+            let (count, last) = truth.meter().map_or((0, None), Meter::stale_reads);
+            vec![durable("stale_reads", count), durable("last_stale", number(last))]
+        }
+        Some(Own::Queue(queue)) => {
+            let age = queue.oldest().map_or(0, |since| truth.now() - since);
+            vec![durable("oldest", Value::Duration(age))]
+        }
+        _ => Vec::new(),
+    }
 }
 
 pub fn message(msg: &Msg, plan: &Plan) -> MessageView {
@@ -148,7 +163,9 @@ pub fn words(msg: &Msg) -> String {
         }
         Msg::Answer { receipts, .. } => match receipts.first() {
             Some(Receipt::Read { version: 0, .. }) => "first version".to_string(),
-            Some(Receipt::Read { version, .. }) => format!("version {version}"),
+            Some(Receipt::Read { version, .. } | Receipt::Missed { version, .. }) => {
+                format!("version {version}")
+            }
             Some(Receipt::Wrote { .. }) => "written".to_string(),
             Some(Receipt::Queued { .. }) => "queued".to_string(),
             None => "done".to_string(),
@@ -159,11 +176,11 @@ pub fn words(msg: &Msg) -> String {
         Msg::Fill { ask, .. } => format!("key {} not fetched", ask.key),
         Msg::Probe => "are you there?".to_string(),
         Msg::Alive => "I am here".to_string(),
-        Msg::Replicate(batch) => {
-            format!("writes up to {}", batch.after + batch.writes.len() as u64)
-        }
+        Msg::Replicate(batch) => format!("writes up to {}", batch.end()),
         Msg::Snapshot(_) => "all data".to_string(),
         Msg::Replicated { position, .. } => format!("have up to {position}"),
+        Msg::Compare { position, .. } => format!("have up to {position}?"),
+        Msg::Behind { .. } => "I lack writes".to_string(),
         Msg::Report(_) => "status".to_string(),
         Msg::Orders(_) => "new roles".to_string(),
     }

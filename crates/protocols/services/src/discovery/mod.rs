@@ -211,6 +211,7 @@ impl Protocol for Discovery {
         Need::on(Param::ERRORS.name, Param::PASSIVE.name),
         Need::on(Param::EJECTION.name, Param::PASSIVE.name),
     ];
+    const IGNORES_KEYS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

@@ -107,6 +107,7 @@ impl Protocol for Microservices {
         Need::above_zero(Param::BUDGET.name, Param::RETRIES.name).or_on(Param::HEDGING.name),
     ];
     const NODE_LISTS: &'static [&'static str] = &["calls"];
+    const IGNORES_KEYS: bool = true;
     type State = Node;
     type Msg = Msg;
     type Service = Nothing;

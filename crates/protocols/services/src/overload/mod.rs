@@ -122,6 +122,7 @@ impl Protocol for Overload {
         Need::on(Param::TRIALS.name, Param::BREAKER.name),
         Need::on(Param::LIMIT.name, Param::RATE_LIMIT.name),
     ];
+    const IGNORES_KEYS: bool = true;
     type State = Node;
     type Msg = Msg;
     type Service = Nothing;

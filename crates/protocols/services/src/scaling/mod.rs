@@ -214,6 +214,7 @@ impl Protocol for Scaling {
     const HAS_SERVICE_TIME: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::Incomplete.id()];
     const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
+    const IGNORES_KEYS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

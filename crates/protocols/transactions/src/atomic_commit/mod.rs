@@ -285,6 +285,7 @@ impl Protocol for AtomicCommit {
         Param::PROTOCOL.name,
         &["two_phase", "presumed_abort"],
     )];
+    const IGNORES_KEYS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Bank;

@@ -214,6 +214,7 @@ impl Protocol for Idempotence {
     const ALARMS: &'static [&'static str] =
         &[Note::RequestRepeated.id(), Note::MessageRepeated.id()];
     const SENT_ONCE: &'static [&'static str] = &["Ship"];
+    const IGNORES_KEYS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Bank;

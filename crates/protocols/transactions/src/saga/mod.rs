@@ -188,6 +188,7 @@ impl Protocol for Saga {
         Need::one_of(Flaw::UnknownStepUndone.id(), Param::CHOREOGRAPHED.name, &["orchestrated"]),
         Need::one_of(Param::ATTEMPTS.name, Param::CHOREOGRAPHED.name, &["orchestrated"]),
     ];
+    const IGNORES_KEYS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Bank;

@@ -112,6 +112,7 @@ impl Protocol for WriteAheadLog {
     const TOPICS: &'static [&'static str] = &["balances", "pages", "records", "saved"];
     const PICTURES: &'static [StagePart] = &[StagePart::Picture(view::MEMORY_AND_DISK)];
     const TAKES_USERS: bool = true;
+    const IGNORES_KEYS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Bank;

@@ -5,8 +5,9 @@ use super::outline::{USUAL_REQUESTS, is_load};
 use super::text::{Step, Text};
 use super::value;
 use crate::editing::line::{Line, same};
+use crate::syntax::load::read_rate;
 use crate::syntax::units::{read_moment, read_time};
-use interleave_design::{KEYWORDS, Kind, REQUEST_SETTINGS};
+use interleave_design::{KEYWORDS, Kind, REQUEST_DOES, REQUEST_SETTINGS, usual_access};
 use interleave_model::types::{MILLISECOND, Span, Time};
 use interleave_sim::load::MAX_RATE;
 
@@ -62,7 +63,8 @@ impl Text {
     }
 
     pub fn set_request(&mut self, request: &str, setting: &str, typed: &str) -> Step {
-        let value = value::of_setting(REQUEST_SETTINGS, setting, typed, None)?;
+        let usual = (setting == REQUEST_DOES.name).then(|| usual_access(request));
+        let value = value::of_setting(REQUEST_SETTINGS, setting, typed, usual)?;
         let at = self.request(request)?;
         self.lines[at].set(setting, value.as_deref());
         Ok(())
@@ -71,6 +73,9 @@ impl Text {
     pub fn rename_request(&mut self, old: &str, new: &str) -> Step {
         let at = self.request(old)?;
         self.lines[at].replace(1, new);
+        if usual_access(old) != usual_access(new) && self.lines[at].get("does").is_none() {
+            self.lines[at].set("does", Some(usual_access(old)));
+        }
         self.replace_in_calls(self.lines[at].lane, old, Some(new));
         Ok(())
     }
@@ -117,6 +122,7 @@ impl Text {
     pub fn set_load(&mut self, nth: usize, setting: &str, typed: &str) -> Step {
         let at = self.load(nth)?;
         let word = value::word(typed, if setting == "rate" { "/s" } else { "" })?;
+        let word = if setting == "rate" && word.ends_with('k') { word + "/s" } else { word };
         match (setting, &*word) {
             ("at", "") => return Err("a load needs a time, such as `5s`".to_string()),
             ("rate", "") => return Err("a load needs a rate, such as `200/s`".to_string()),
@@ -137,7 +143,8 @@ impl Text {
             let line = Line::new(format!("at 0s load {FIRST_RATE}/s"));
             return self.lines.insert(at.unwrap_or(self.lines.len()), line);
         };
-        let rate = self.lines[first].word(3).trim_end_matches("/s").parse().unwrap_or(FIRST_RATE);
+        let rate = read_rate(&self.lines[first].word(3).to_lowercase()).ok();
+        let rate = rate.filter(|rate| *rate > 0).unwrap_or(FIRST_RATE);
         let rate = (rate * SURGE).min(MAX_RATE);
         let since = read_moment(self.lines[last].word(1)).map_or(0, |moment| moment.at);
         let quarter = (end.saturating_sub(since) / 4 / MILLISECOND * MILLISECOND).max(MILLISECOND);

@@ -4,7 +4,7 @@
 use super::text::Text;
 use crate::Document;
 use crate::editing::line::{Line, same};
-use interleave_design::{KEYWORDS, Kind};
+use interleave_design::{KEYWORDS, Kind, call_settings, usual_access};
 
 /// The kinds of request of a design that declares none.
 pub(super) const USUAL_REQUESTS: [&str; 2] = ["request read", "request write share=10% does=write"];
@@ -37,7 +37,7 @@ pub struct PartLine {
     pub calls: Vec<Item>,
 }
 
-/// A name with settings, as they are written.
+/// A name with settings. Counts, flags and words have their usual spelling.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Item {
     /// The name.
@@ -47,8 +47,21 @@ pub struct Item {
 
 impl Item {
     fn new(name: &str, line: &Line) -> Item {
-        let settings = line.settings().map(|(name, value)| (name.into(), value.into())).collect();
-        Item { name: name.to_string(), settings }
+        let known = match line.kind() {
+            Some(kind) => kind.settings(),
+            None if line.is(&["call"]) => call_settings(),
+            None => Vec::new(),
+        };
+        let usual = |(name, value): (&str, &str)| {
+            let setting = known.iter().find(|it| same(it.name, name));
+            (name.to_string(), setting.map_or(value.to_string(), |it| it.usual(value)))
+        };
+        let mut item =
+            Item { name: name.to_string(), settings: line.settings().map(usual).collect() };
+        if line.is(&["request"]) && item.get("does").is_none() && usual_access(name) == "write" {
+            item.settings.push(("does".to_string(), "write".to_string()));
+        }
+        item
     }
 
     /// Returns the value of a setting, if the line has one.

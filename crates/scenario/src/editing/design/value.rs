@@ -47,6 +47,7 @@ pub(super) fn of_setting(
     let is_share = setting.is_some_and(|setting| matches!(setting.form, Form::Share(_)));
     let default = inherited.or(setting.map(|setting| setting.default)).unwrap_or_default();
     let word = word(typed, if is_share { "%" } else { "" })?;
+    let word = setting.map_or(word.clone(), |setting| setting.usual(&word));
     Ok(Some(word).filter(|word| !word.is_empty() && !are_equal(word, default)))
 }
 

@@ -274,6 +274,16 @@ impl<'a, P: Protocol> Cx<'a, P> {
         self.measure(Meter::serve);
     }
 
+    /// Counts that a request has read a stale value, at whichever node.
+    #[doc(hidden)]
+    pub fn count_stale_read(&mut self, request: u64) {
+        if let Destination::Cluster(sink) = &mut self.way
+            && let Some(traffic) = &mut sink.world.traffic
+        {
+            traffic.meter.read_stale(request);
+        }
+    }
+
     /// Tells the metrics of this server how many jobs it has from now on.
     pub fn count_jobs(&mut self, jobs: Jobs) {
         self.gauge(&|gauge, now| gauge.set(jobs, now));

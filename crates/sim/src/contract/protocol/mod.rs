@@ -81,6 +81,9 @@ pub trait Protocol: Clone + 'static {
     /// own, whose id in a [`Request`] is no node: see [`NodeNames::is_user`]. Otherwise users queue
     /// for the clients of the scenario.
     const TAKES_USERS: bool = false;
+    /// True if a request of the load does not depend on the key of its [`Arrival`]. A scenario that sets
+    /// `keys` or `skew` then gets a warning.
+    const IGNORES_KEYS: bool = false;
     /// True if the handlers use [`Cx::work`].
     const HAS_SERVICE_TIME: bool = false;
     /// True if its text has the parts and calls of a design, from which the nodes follow.

@@ -154,7 +154,8 @@ fn check_field(
     let mut places = lines[expect.line as usize - 1].tokens.iter().filter_map(|token| {
         let (target, field) = token.text.split_once('.')?;
         let name = field.split('.').next()?;
-        (name == fact.name).then(|| token.column + target.chars().count() as u32 + 1)
+        (name.replace('-', "_") == fact.name)
+            .then(|| token.column + target.chars().count() as u32 + 1)
     });
     let (column, length) = (places.next_back().unwrap_or(1), fact.name.chars().count() as u32);
     let fault = Diagnostic::new(expect.line, column, length, message);
