@@ -198,6 +198,23 @@ impl Counts {
         }
     }
 
+    /// Takes away the counts of a period that is part of this one.
+    fn subtract(&mut self, part: &Counts) {
+        self.arrived -= part.arrived;
+        self.attempts -= part.attempts;
+        self.served -= part.served;
+        self.answered -= part.answered;
+        self.refused -= part.refused;
+        self.timed_out -= part.timed_out;
+        self.latency_sum -= part.latency_sum;
+        let groups = &mut self.latencies.0;
+        for old in &part.latencies.0 {
+            let place = groups.partition_point(|it| it.most < old.most);
+            groups[place].count -= old.count;
+        }
+        groups.retain(|group| group.count > 0);
+    }
+
     fn percentile(&self, percent: u8) -> Option<Time> {
         Some(self.group(u32::from(percent) * PERCENT)?.most)
     }
@@ -311,6 +328,14 @@ impl Meter {
         let last =
             self.sum(whole * SLICES_PER_SECOND..u64::MAX, true).sample(now, SLICES_PER_SECOND);
         (1..=whole).map(|nth| self.sample(nth * SECOND)).chain([last]).collect()
+    }
+
+    /// A copy whose totals count only what has happened since an `earlier` state of this meter.
+    #[doc(hidden)]
+    pub fn since(&self, earlier: &Meter) -> Meter {
+        let mut later = self.clone();
+        later.total.subtract(&earlier.total);
+        later
     }
 
     /// Counts a request that is refused as it arrives.
@@ -440,6 +465,21 @@ mod tests {
             assert!((*exact..=exact + exact / 64).contains(&found), "{found} for {exact}");
         }
         assert_eq!(histogram.nth(5_000).map(|group| group.most), latencies.last().copied());
+    }
+
+    #[test]
+    fn a_period_leaves_out_what_came_before_it() {
+        let mut meter = Meter::default();
+        (1..=5).for_each(|request| meter.arrive(request, 0));
+        meter.end(1, Fate::Answered, 10);
+        meter.end(2, Fate::Refused, 10);
+        let earlier = meter.clone();
+        meter.end(3, Fate::Answered, 10);
+        meter.end(4, Fate::Answered, 30);
+        meter.end(5, Fate::Answered, 50);
+        let period = meter.since(&earlier);
+        let metrics = [Metric::Errors, Metric::Answered, Metric::Mean, Metric::Percentile(50)];
+        assert_eq!(metrics.map(|it| period.total(it)), [0, 3, 30, 30].map(Some));
     }
 
     #[test]
