@@ -776,13 +776,13 @@ async function reached(browser, server, rate, seconds) {
   return { time, wasm };
 }
 
-/** The time from the press of the button to the breaking point of a design of the library. */
+/** The time from the press of the button to the first estimate of the breaking point of a design of the library. */
 async function broken(browser, server, id) {
   const { page, close } = await visitor(browser);
   await page.goto(`${server.root}?autoplay=0#/g/${id}`);
   await page.getByRole('button', { name: 'Find the breaking point', exact: true }).click();
   const begin = performance.now();
-  await page.locator('#answer-status').getByText('The answer is complete.').waitFor({ state: 'attached', timeout: 120_000 });
+  await page.locator('.answer .headline').first().waitFor({ timeout: 120_000 });
   const time = performance.now() - begin;
   await close();
   return time;
@@ -792,7 +792,7 @@ async function designs(browser, server) {
   const starts = readdirSync(join(project, 'crates/scenario/library/services')).filter((name) => name.startsWith('design-start-'));
   for (const id of starts.map((name) => name.replace('.scenario', ''))) {
     const time = await broken(browser, server, id);
-    row('Designs', `the breaking point of \`${id}\``, `${(time / 1_000).toFixed(1)} s`, '≤ 10 s', time <= 10_000);
+    row('Designs', `the first estimate of the breaking point of \`${id}\``, `${(time / 1_000).toFixed(1)} s`, '≤ 10 s', time <= 10_000);
   }
 
   const limit = await played(browser, server, 10_000);

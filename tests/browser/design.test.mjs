@@ -113,7 +113,7 @@ async function breakingPoint(page, hands) {
   await hands.press(button(page, 'Find the breaking point'));
   const dialog = page.getByRole('dialog');
   const [, rate] = await eventually(async () => {
-    const found = /The goals hold up to ([\d,]+) requests a second/.exec(await dialog.innerText());
+    const found = /goals hold up to ([\d,]+) requests a second/.exec(await dialog.innerText());
     assert.ok(found, await dialog.innerText());
     return found;
   });

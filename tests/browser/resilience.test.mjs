@@ -23,7 +23,7 @@ const SLICES = { clock: { realSlices: true } };
 const button = (app, name) => app().getByRole('button', { name, exact: true });
 const dialog = (app) => app().getByRole('dialog');
 const textOf = (page) => page.evaluate(() => globalThis.interleave.text());
-const complete = (app) => app().locator('#answer-status').getByText('The answer is complete.').waitFor({ state: 'attached' });
+const complete = (app) => app().locator('#answer-status').getByText('The answer is complete.').waitFor({ state: 'attached', timeout: 180_000 });
 
 async function show({ open, page }, text, query = '') {
   await open({ query: `motion=reduce&autoplay=0${query}` });
@@ -37,12 +37,13 @@ for (const hasWorkers of [true, false]) {
     if (!hasWorkers) await page.addInitScript(() => delete globalThis.Worker);
     await show(fixture, SHOP);
     await button(app, 'Find the breaking point').click();
+    await dialog(app).getByText(/^First estimate: the goals hold up to/).waitFor();
     await complete(app);
 
     const headline = await dialog(app).locator('.headline').innerText();
     const rate = Number(/^The goals hold up to (\d+) requests a second\.$/.exec(headline)[1]);
-    // The queues take a few more requests than the database serves.
-    assert.ok(rate >= 190 && rate <= 225, headline);
+    assert.ok(rate >= 180 && rate <= 200, headline);
+    assert.match(await dialog(app).locator('.method').innerText(), /^Confirmed with \d seeds .* The margin is \d+ %\.$/);
     assert.match(await dialog(app).locator('.cause').innerText(), /^Orders saturates/);
     assert.deepEqual(await axe(), []);
 
@@ -55,6 +56,16 @@ for (const hasWorkers of [true, false]) {
     await eventually(async () => assert.equal(await textOf(page), SHOP));
   });
 }
+
+test('a run that breaks a goal opens where it begins to fail', SLICES, async (fixture) => {
+  const { app, page } = fixture;
+  await show(fixture, SHOP.replace('time=10ms', 'time=100ms').replace('until', 'expect from 20s to end load.recent.mean < 500ms\nuntil').replace('10s\n', '30s\n'));
+  await button(app, 'Find the breaking point').click();
+  await complete(app);
+  await button(app, /^Open the run at/).last().click();
+  await eventually(async () => assert.doesNotMatch(await textOf(page), /until 30s/));
+  await app().getByText(/^[1-9]\d*\.\d+ s of/).waitFor();
+});
 
 test('a search shows its progress, and ends when it is stopped or closed', SLICES, async (fixture) => {
   const { app, page } = fixture;
@@ -80,7 +91,9 @@ test('single faults are listed by their verdicts, and each opens at its moment',
   await button(app, 'Try each single fault').click();
   await complete(app);
   assert.deepEqual(await dialog(app).locator('.runs.breaks b').allInnerTexts(), ['Both nodes of App crash', 'Orders crashes']);
-  assert.match(await dialog(app).locator('.runs.survived b').innerText(), /^App-\d crashes$/);
+  const survived = await dialog(app).locator('.runs.survived b').allInnerTexts();
+  assert.match(survived.join(), /^App-\d crashes,App-\d is 10 times slower$/);
+  await dialog(app).locator('.runs.breaks').getByText(/the failures do not end: 100 % fail/).first().waitFor();
   assert.deepEqual(await axe(), []);
 
   await button(app, 'Open the run in which Orders crashes').click();

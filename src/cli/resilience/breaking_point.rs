@@ -6,22 +6,22 @@ use serde_json::{Value, json};
 use super::{Common, goals_as_json, link_of, title};
 use crate::check::turns::finish;
 use crate::cli::progress::Progress;
-use crate::cli::{Out, Verdict};
+use crate::cli::{Out, Verdict, remark};
 use crate::formats::csv;
 use crate::parallel;
 use crate::sim::load::MAX_RATE;
 use interleave_analysis::resilience::{
-    BreakingPoint, Limit, Question, Standing, Study, Tried, show_rate,
+    self, BreakingPoint, Limit, Question, Standing, Study, Tried, show_rate,
 };
 
 const EXAMPLES: &str = "\
 Exit: 1 if the goals hold at no rate, or not at the required one; 3 if that rate is too high to try.
 
 Examples:
-  interleave breaking-point design-start-web-app
-  interleave breaking-point design-start-shop --require 800 --json";
+  interleave breaking-point design-start-web-app --estimate
+  interleave breaking-point design-start-payments --require 150 --json";
 
-/// Searches the highest rate at which a scenario keeps its goals, and names what saturates
+/// Searches the highest rate at which a scenario keeps its goals for long, and names what saturates
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
@@ -30,29 +30,59 @@ pub struct Options {
     /// Fail unless the goals hold at so many requests a second
     #[arg(long, value_name = "RATE", value_parser = rate)]
     require: Option<u32>,
+    /// Give only the first estimate, from short runs with one seed
+    #[arg(long)]
+    estimate: bool,
+}
+
+/// The answer for one of the runs side by side.
+struct Answer {
+    estimate: Limit,
+    found: BreakingPoint,
 }
 
 /// Searches the limit of each run, two side by side at the same time.
-pub fn run(Options { common, require }: Options, out: &mut Out) -> Result<Verdict, String> {
+pub fn run(
+    Options { common, require, estimate }: Options,
+    out: &mut Out,
+) -> Result<Verdict, String> {
     let study = common.study(Question::BreakingPoint)?;
     let lanes: Vec<usize> = (0..study.titles.len()).collect();
-    let answers = parallel::map(&lanes, |lane| {
-        let progress = Progress::spinner();
-        finish(BreakingPoint::find(&study, *lane, require, &|it| progress.describe(|| it.doing)))
-    });
+    let answers = parallel::map(&lanes, |lane| answer(&study, *lane, require, estimate));
     let answers = answers.into_iter().collect::<Result<Vec<_>, _>>()?;
 
     match (common.csv, common.json) {
         (true, _) => out.text(&as_csv(&study, &answers)),
         (_, true) => out.json(&as_json(&study, &answers, require)),
-        _ => lanes.iter().for_each(|lane| print(&study, *lane, &answers[*lane], require, out)),
+        _ => {
+            lanes.iter().for_each(|lane| print(&study, *lane, &answers[*lane].found, require, out))
+        }
     }
-    let verdicts: Vec<_> = answers.iter().map(|it| meets(&it.limit, require)).collect();
+    let verdicts: Vec<_> = answers.iter().map(|it| meets(&it.found.limit, require)).collect();
     Ok(match () {
         () if verdicts.contains(&Some(false)) => Verdict::Bad,
         () if verdicts.contains(&None) => Verdict::Undecided,
         () => Verdict::Good,
     })
+}
+
+fn answer(
+    study: &Study,
+    lane: usize,
+    require: Option<u32>,
+    is_quick: bool,
+) -> Result<Answer, String> {
+    let progress = Progress::spinner();
+    let report = |it: resilience::Progress| progress.describe(|| it.doing);
+    let mut found = finish(BreakingPoint::estimate(study, lane, require, &report))?;
+    let estimate = found.limit.clone();
+    if !is_quick {
+        let of = title(study, lane).map_or(String::new(), |it| format!(" for {it}"));
+        let rate = estimate.rate().map_or("no rate keeps the goals".to_string(), show_rate);
+        remark(&format!("note: First estimate{of}: {rate}. Longer runs now check it."));
+        found = finish(found.confirmed(study, lane, require, &report))?;
+    }
+    Ok(Answer { estimate, found })
 }
 
 fn rate(word: &str) -> Result<u32, String> {
@@ -63,7 +93,11 @@ fn rate(word: &str) -> Result<u32, String> {
 
 /// Whether the goals hold at the required rate, or else at any. `None` if that rate could not be tried.
 fn meets(limit: &Limit, require: Option<u32>) -> Option<bool> {
-    let holds = limit.holds.as_ref().is_some_and(|it| it.rate >= require.unwrap_or(0));
+    let rate = require.unwrap_or(0);
+    if limit.breaks_below.contains(&rate) {
+        return Some(false);
+    }
+    let holds = limit.rate() >= Some(rate);
     (holds || limit.breaks.is_some()).then_some(holds)
 }
 
@@ -71,10 +105,10 @@ fn print(study: &Study, lane: usize, answer: &BreakingPoint, require: Option<u32
     if let Some(title) = title(study, lane) {
         out.line(format!("{}{title}:", if lane > 0 { "\n" } else { "" }));
     }
-    print_limit(&answer.limit, "The goals", out);
+    print_limit(&answer.limit, "goals", out);
     if let Some(others) = &answer.others {
         out.line("");
-        print_limit(others, "The other goals", out);
+        print_limit(others, "other goals", out);
     }
     if let Some(rate) = require.map(show_rate) {
         out.line(match meets(&answer.limit, require) {
@@ -87,6 +121,7 @@ fn print(study: &Study, lane: usize, answer: &BreakingPoint, require: Option<u32
 
 fn print_limit(limit: &Limit, goals: &str, out: &mut Out) {
     out.line(limit.headline(goals));
+    out.line(limit.method());
     limit.cause.iter().map(|it| &it.words).chain(&limit.remarks).for_each(|it| out.line(it));
     for tried in limit.holds.iter().chain(&limit.breaks) {
         out.line(format!("At {}:", show_rate(tried.rate)));
@@ -95,18 +130,26 @@ fn print_limit(limit: &Limit, goals: &str, out: &mut Out) {
     }
 }
 
-fn as_json(study: &Study, answers: &[BreakingPoint], require: Option<u32>) -> Value {
+fn as_json(study: &Study, answers: &[Answer], require: Option<u32>) -> Value {
     let tried = |it: &Tried| {
         let (goals, link) = (goals_as_json(&it.goals), link_of(&it.text));
-        json!({ "rate": it.rate, "goals": goals, "text": it.text, "link": link })
+        json!({ "rate": it.rate, "goals": goals, "fails_at_us": it.fails_at, "text": it.text, "link": link })
     };
     let limit = |it: &Limit| {
         let (holds, breaks) = (it.holds.as_ref().map(tried), it.breaks.as_ref().map(tried));
-        json!({ "holds": holds, "breaks": breaks, "cause": it.cause, "remarks": it.remarks, "runs": it.runs })
+        json!({
+            "holds": holds,
+            "breaks": breaks,
+            "cause": it.cause,
+            "remarks": it.remarks,
+            "runs": it.runs,
+            "measured": it.measured,
+        })
     };
-    let lanes = answers.iter().enumerate().map(|(lane, answer)| {
+    let lanes = answers.iter().enumerate().map(|(lane, Answer { estimate, found: answer })| {
         let mut object = limit(&answer.limit);
         object["title"] = json!(title(study, lane));
+        object["estimate"] = json!(estimate.rate());
         object["passed"] = json!(meets(&answer.limit, require));
         object["other_goals"] = json!(answer.others.as_ref().map(limit));
         object
@@ -115,9 +158,20 @@ fn as_json(study: &Study, answers: &[BreakingPoint], require: Option<u32>) -> Va
     json!({ "notes": notes, "warnings": warnings, "required": require, "lanes": lanes })
 }
 
-fn as_csv(study: &Study, answers: &[BreakingPoint]) -> String {
-    let head = ["run", "holds_per_s", "breaks_per_s", "broken", "cause", "part", "explanation"];
-    let rows = answers.iter().zip(&study.titles).map(|(BreakingPoint { limit, .. }, title)| {
+fn as_csv(study: &Study, answers: &[Answer]) -> String {
+    let head = [
+        "run",
+        "holds_per_s",
+        "breaks_per_s",
+        "broken",
+        "cause",
+        "part",
+        "explanation",
+        "estimate_per_s",
+        "margin_percent",
+    ];
+    let rows = answers.iter().zip(&study.titles).map(|(Answer { estimate, found }, title)| {
+        let limit = &found.limit;
         let rate = |it: &Option<Tried>| it.as_ref().map_or(String::new(), |it| it.rate.to_string());
         let broken = limit.breaks.iter().flat_map(|it| &it.goals).filter(|it| it.is_broken());
         let broken = Vec::from_iter(broken.map(Standing::words)).join("; ");
@@ -127,6 +181,8 @@ fn as_csv(study: &Study, answers: &[BreakingPoint]) -> String {
         };
         let mut row = vec![csv::text(title), rate(&limit.holds), rate(&limit.breaks)];
         row.extend([&*broken, kind, part, words].map(csv::text));
+        row.push(rate(&estimate.holds));
+        row.push(limit.measured.as_ref().map_or(String::new(), |it| it.margin_percent.to_string()));
         row
     });
     csv::table(&Vec::from_iter([head.map(str::to_string).to_vec()].into_iter().chain(rows)))

@@ -57,6 +57,15 @@ fn title(study: &Study, lane: usize) -> Option<&str> {
 }
 
 fn goals_as_json(goals: &[Standing]) -> Value {
-    let goal = |it: &Standing| json!({ "goal": it.goal, "expect": it.expect, "holds": it.holds, "value": it.value, "number": it.number });
+    let goal = |it: &Standing| {
+        json!({
+            "goal": it.goal,
+            "expect": it.expect,
+            "holds": it.holds,
+            "value": it.value,
+            "number": it.number,
+            "not_guaranteed": it.not_guaranteed,
+        })
+    };
     goals.iter().map(goal).collect()
 }

@@ -1,4 +1,4 @@
-//! `interleave single-faults`: tries the loss of each node, part and region.
+//! `interleave single-faults`: tries the loss of each node, part, region and link, and slow replicas.
 
 use clap::Args;
 use serde_json::{Value, json};
@@ -11,7 +11,7 @@ use crate::formats::csv;
 use crate::parallel;
 use crate::scenario::diagnostic::{one_of, quote};
 use crate::sim::region::same_name;
-use interleave_analysis::resilience::{self, Baseline, Outcome, Question, Standing, Study};
+use interleave_analysis::resilience::{self, Baseline, Fault, Outcome, Question, Standing, Study};
 
 const EXAMPLES: &str = "\
 Exit: 1 if a goal breaks without a fault, or by one that is not allowed; 3 if a run is too large.
@@ -19,7 +19,7 @@ Exit: 1 if a goal breaks without a fault, or by one that is not allowed; 3 if a 
 Examples:
   interleave single-faults design-start-web-app --csv | cut -d, -f2,5";
 
-/// Crashes each node, part and region of a scenario in turn, and lists the losses that break a goal
+/// Tries each crash, slow replica and cut between regions in turn, and lists those that break a goal
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
@@ -28,16 +28,30 @@ pub struct Options {
     /// A node, part or region whose loss may break a goal; can be repeated. A part includes its nodes
     #[arg(long, value_name = "NAME")]
     allow: Vec<String>,
+    /// A part whose loss as a whole may break a goal, while that of one replica may not; can be repeated
+    #[arg(long, value_name = "PART")]
+    allow_whole: Vec<String>,
 }
 
 /// One of the runs side by side, with its faults.
 struct Answer {
     baseline: Baseline,
     outcomes: Vec<Outcome>,
+    /// For each outcome, true if it may break a goal.
+    allowed: Vec<bool>,
+}
+
+impl Answer {
+    fn all(&self) -> impl Iterator<Item = (&Outcome, bool)> {
+        self.outcomes.iter().zip(self.allowed.iter().copied())
+    }
 }
 
 /// Tries the faults on all processors.
-pub fn run(Options { common, allow }: Options, out: &mut Out) -> Result<Verdict, String> {
+pub fn run(
+    Options { common, allow, allow_whole }: Options,
+    out: &mut Out,
+) -> Result<Verdict, String> {
     let study = common.study(Question::SingleFaults)?;
     let lanes: Vec<usize> = (0..study.titles.len()).collect();
     let progress = Progress::spinner();
@@ -45,7 +59,18 @@ pub fn run(Options { common, allow }: Options, out: &mut Out) -> Result<Verdict,
     let baselines = parallel::map(&lanes, |lane| finish(Baseline::of(&study, *lane, &|_| {})));
     let baselines = baselines.into_iter().collect::<Result<Vec<_>, _>>()?;
     drop(progress);
-    check_names(&allow, &baselines)?;
+    let faults = || baselines.iter().flat_map(|it| &it.faults);
+    if baselines.iter().all(|it| !it.faults.is_empty()) {
+        let (names, parts) =
+            (faults().flat_map(Fault::names), faults().filter_map(Fault::whole_part));
+        check_names("--allow: no fault is about", &allow, names.collect())?;
+        check_names("--allow-whole: no part is named", &allow_whole, parts.collect())?;
+    }
+    let is_allowed = |fault: &Fault| {
+        let is_among = |names: &[String], name: &str| names.iter().any(|it| same_name(it, name));
+        fault.names().any(|name| is_among(&allow, name))
+            || fault.whole_part().is_some_and(|part| is_among(&allow_whole, part))
+    };
 
     let total = baselines.iter().map(|it| it.faults.len() as u64).sum();
     let (progress, mut answers) = (Progress::bar("Trying", total, "faults"), Vec::new());
@@ -55,25 +80,20 @@ pub fn run(Options { common, allow }: Options, out: &mut Out) -> Result<Verdict,
             progress.advance();
             outcome
         });
-        answers
-            .push(Answer { baseline, outcomes: outcomes.into_iter().collect::<Result<_, _>>()? });
+        let outcomes = outcomes.into_iter().collect::<Result<_, _>>()?;
+        let allowed = baseline.faults.iter().map(is_allowed).collect();
+        answers.push(Answer { baseline, outcomes, allowed });
     }
     drop(progress);
 
-    let is_allowed = |it: &Outcome| {
-        let mut names = [&it.name].into_iter().chain(&it.part);
-        names.any(|name| allow.iter().any(|allowed| same_name(allowed, name)))
-    };
     match (common.csv, common.json) {
         (true, _) => out.text(&as_csv(&study, &answers)),
-        (_, true) => out.json(&as_json(&study, &answers, &is_allowed)),
-        _ => lanes.iter().for_each(|it| print(&study, *it, &answers[*it], &is_allowed, out)),
+        (_, true) => out.json(&as_json(&study, &answers)),
+        _ => lanes.iter().for_each(|it| print(&study, *it, &answers[*it], out)),
     }
     let has = |verdict| {
-        answers
-            .iter()
-            .flat_map(|it| &it.outcomes)
-            .any(|it| it.verdict == verdict && !is_allowed(it))
+        let mut all = answers.iter().flat_map(Answer::all);
+        all.any(|(it, is_allowed)| it.verdict == verdict && !is_allowed)
     };
     let is_broken = answers.iter().flat_map(|it| &it.baseline.goals).any(Standing::is_broken);
     if common.csv && is_broken {
@@ -87,25 +107,20 @@ pub fn run(Options { common, allow }: Options, out: &mut Out) -> Result<Verdict,
 }
 
 /// Refuses a name that no fault has, since a typing error would otherwise allow nothing in silence.
-fn check_names(allow: &[String], baselines: &[Baseline]) -> Result<(), String> {
-    let mut names: Vec<&str> =
-        baselines.iter().flat_map(|it| &it.faults).flat_map(|it| it.names()).collect();
+fn check_names(complaint: &str, allow: &[String], mut names: Vec<&str>) -> Result<(), String> {
     names.sort_unstable();
     names.dedup();
     let is_unknown = |word: &&String| !names.iter().any(|name| same_name(name, word));
-    match allow.iter().find(is_unknown).filter(|_| baselines.iter().all(|it| !it.faults.is_empty()))
-    {
+    match allow.iter().find(is_unknown) {
         Some(word) => {
-            let message = format!("--allow: no fault is about {}", quote(word));
+            let message = format!("{complaint} {}", quote(word));
             Err(values::with_nearest(message, word, &names, &one_of(&names)))
         }
         None => Ok(()),
     }
 }
 
-type Allowed<'a> = &'a dyn Fn(&Outcome) -> bool;
-
-fn print(study: &Study, lane: usize, answer: &Answer, is_allowed: Allowed<'_>, out: &mut Out) {
+fn print(study: &Study, lane: usize, answer: &Answer, out: &mut Out) {
     if let Some(title) = title(study, lane) {
         out.line(format!("{}{title}:", if lane > 0 { "\n" } else { "" }));
     }
@@ -113,9 +128,9 @@ fn print(study: &Study, lane: usize, answer: &Answer, is_allowed: Allowed<'_>, o
     answer.baseline.remarks().iter().for_each(|remark| out.line(remark));
     let width = answer.outcomes.iter().map(|it| it.words.chars().count()).max().unwrap_or(0);
     for verdict in resilience::Verdict::ALL {
-        for outcome in answer.outcomes.iter().filter(|it| it.verdict == verdict) {
+        for (outcome, is_allowed) in answer.all().filter(|(it, _)| it.verdict == verdict) {
             let is_survived = verdict == resilience::Verdict::Survived;
-            let word = if is_allowed(outcome) && !is_survived { "allowed" } else { verdict.word() };
+            let word = if is_allowed && !is_survived { "allowed" } else { verdict.word() };
             out.line(
                 format!("{word:<9} {:<width$}  {}", outcome.words, outcome.details()).trim_end(),
             );
@@ -126,28 +141,30 @@ fn print(study: &Study, lane: usize, answer: &Answer, is_allowed: Allowed<'_>, o
     }
 }
 
-fn as_json(study: &Study, answers: &[Answer], is_allowed: Allowed<'_>) -> Value {
-    let fault = |it: &Outcome| {
+fn as_json(study: &Study, answers: &[Answer]) -> Value {
+    let fault = |(it, is_allowed): (&Outcome, bool)| {
         json!({
             "name": it.name,
             "part": it.part,
             "kind": it.kind,
             "fault": it.words,
             "verdict": it.verdict.word(),
-            "allowed": is_allowed(it),
+            "allowed": is_allowed,
             "recovered": it.has_recovered,
+            "aftermath": it.aftermath,
+            "fails_at_us": it.fails_at,
             "remarks": it.remarks,
             "goals": goals_as_json(&it.goals),
             "text": it.text,
             "link": link_of(&it.text),
         })
     };
-    let lanes = answers.iter().enumerate().map(|(lane, Answer { baseline, outcomes })| {
+    let lanes = answers.iter().enumerate().map(|(lane, answer)| {
         json!({
             "title": title(study, lane),
-            "at_us": baseline.at,
-            "without_fault": goals_as_json(&baseline.goals),
-            "faults": Vec::from_iter(outcomes.iter().map(fault)),
+            "at_us": answer.baseline.at,
+            "without_fault": goals_as_json(&answer.baseline.goals),
+            "faults": Vec::from_iter(answer.all().map(fault)),
         })
     });
     json!({ "notes": study.notes, "warnings": study.warnings, "lanes": Vec::from_iter(lanes) })

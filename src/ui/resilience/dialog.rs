@@ -60,7 +60,7 @@ impl Answer {
             }
             (Update::Lane(title), _) => self.lanes.push(Lane { title, ..Lane::default() }),
             (Update::Progress(progress), _) => self.progress = progress,
-            (Update::Found(found), Some(lane)) => lane.found = Some(*found),
+            (Update::Found(lane, found), _) => self.lanes[lane].found = Some(*found),
             (Update::Baseline(remarks, at), Some(lane)) => lane.baseline = Some((remarks, at)),
             (Update::Tried(outcome), Some(lane)) => lane.outcomes.push(outcome),
             (Update::Ended(result), _) => self.ended = Some(result),

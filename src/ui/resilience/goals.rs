@@ -16,7 +16,7 @@ use crate::ui::components::button::{IconButton, SmallButton};
 use crate::ui::components::lanes::titles;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, Store, View, use_store};
-use interleave_analysis::resilience::{Goal, Standing, blueprint, unwritten_goals};
+use interleave_analysis::resilience::{Goal, Standing, blueprint, not_guaranteed, unwritten_goals};
 use interleave_design::Blueprint;
 
 /// The bound of a new goal about latency.
@@ -38,6 +38,8 @@ struct Listed {
     goals: Vec<(u32, Goal)>,
     offers: Vec<(&'static str, Goal)>,
     design: Option<Blueprint>,
+    /// The goals that the design cannot guarantee, as they follow `expect`, with the reasons.
+    not_guaranteed: Vec<(String, &'static str)>,
 }
 
 /// The list of goals.
@@ -51,7 +53,7 @@ pub fn Goals(props: &GoalsProps) -> Html {
     let id = if *is_live { "goals" } else { "goals-asked" };
     // A backlog is judged by its whole past, so this is done once for each second of the run.
     let unwritten = use_memo((text.clone(), view.lane, view.now / SECOND), |_| {
-        store.read(|run| unwritten_goals(run.session(), listed.design.as_ref(), None))
+        store.read(|run| unwritten_goals(run.session(), listed.design.as_ref(), None, &[]))
     });
     let side = view.0.pair().map(|_| format!(" of “{}”", titles(&store)[view.lane]));
 
@@ -67,7 +69,11 @@ pub fn Goals(props: &GoalsProps) -> Html {
             };
             return html! { <li key={line}><GoalForm fact={fact.clone()} {onclose} /></li> };
         }
-        let standing = is_live.then(|| store.read(|run| goal.standing(run.session())));
+        let why = listed.not_guaranteed.iter().find(|(expect, _)| *expect == goal.expect());
+        let standing = is_live.then(|| Standing {
+            not_guaranteed: why.map(|(_, why)| why.to_string()),
+            ..store.read(|run| goal.standing(run.session()))
+        });
         let is_traced =
             listed.design.is_some() && standing.as_ref().is_some_and(Standing::is_broken);
         let edit = {
@@ -165,7 +171,12 @@ fn list(text: &str, lane: usize) -> Listed {
         offers.extend(property.map(|it| (label, Goal::Property(it))));
     }
     offers.retain(|(_, offer)| !goals.iter().any(|(_, goal)| goal.has_subject_of(offer)));
-    Listed { goals, offers, design: blueprint(scenario) }
+    Listed {
+        goals,
+        offers,
+        design: blueprint(scenario),
+        not_guaranteed: not_guaranteed(&full, lane),
+    }
 }
 
 /// The request that shows why a goal is broken.
@@ -178,6 +189,7 @@ fn evidence(goal: &Goal) -> Option<Pick> {
             Some(Pick::SLOWEST)
         }
         Goal::Load(_) => Some(Pick::Failed),
+        Goal::Bound(_) => evidence(&Goal::Load(goal.load()?)),
         Goal::Property(property) => (property.id == Goal::OWN_WRITES).then_some(Pick::Stale),
     }
 }

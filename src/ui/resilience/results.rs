@@ -39,8 +39,8 @@ pub fn lane(store: &Store, place: usize, lane: &Lane, is_complete: bool) -> Html
                 <h3>{&lane.title}</h3>
             }
             if let Some(found) = &lane.found {
-                {limit(store, place, found, &found.limit, "The goals")}
-                {for found.others.iter().map(|it| limit(store, place, found, it, "The other goals"))}
+                {limit(store, place, found, &found.limit, "goals")}
+                {for found.others.iter().map(|it| limit(store, place, found, it, "other goals"))}
             }
             if let Some((remarks, at)) = &lane.baseline {
                 if is_complete {
@@ -58,9 +58,9 @@ pub fn lane(store: &Store, place: usize, lane: &Lane, is_complete: bool) -> Html
 }
 
 fn limit(store: &Store, lane: usize, found: &BreakingPoint, limit: &Limit, goals: &str) -> Html {
-    let run = |Tried { rate, text, goals }: &Tried| {
+    let run = |Tried { rate, text, goals, fails_at }: &Tried| {
         let label = format!("Open the run at {}", show_rate(*rate));
-        let (open, store) = (open(store, text, lane, None), store.clone());
+        let (open, store) = (open(store, text, lane, *fails_at), store.clone());
         let notice = found.is_scaled_up.then_some(SCALED_UP);
         let onclick = move |event| {
             open.emit(event);
@@ -81,6 +81,7 @@ fn limit(store: &Store, lane: usize, found: &BreakingPoint, limit: &Limit, goals
     html! {
         <>
             <p class="headline">{limit.headline(goals)}</p>
+            <p class="doc method">{limit.method()}</p>
             if let Some(cause) = &limit.cause {
                 <p class="cause">{&cause.words}</p>
             }
@@ -98,7 +99,7 @@ fn faults(store: &Store, lane: usize, at: Time, all: &[Outcome], verdict: Verdic
         html! {
             <li>
                 <div><b>{&outcome.words}</b><p class="doc">{outcome.details()}</p></div>
-                <SmallButton {label} onclick={open(store, &outcome.text, lane, Some(at))}>
+                <SmallButton {label} onclick={open(store, &outcome.text, lane, outcome.fails_at.or(Some(at)))}>
                     {"Open"}
                 </SmallButton>
             </li>
@@ -118,7 +119,7 @@ fn faults(store: &Store, lane: usize, at: Time, all: &[Outcome], verdict: Verdic
     }
 }
 
-/// Opens a run at its fault, or else plays it. The browser's Back returns to the user's text.
+/// Opens a run where it fails or has its fault, or else plays it. The browser's Back returns to the user's text.
 fn open(store: &Store, text: &str, lane: usize, at: Option<Time>) -> Callback<MouseEvent> {
     let (store, text) = (store.clone(), text.to_string());
     Callback::from(move |_| {

@@ -21,8 +21,8 @@ pub enum Update {
     Lane(String),
     /// It is at work.
     Progress(Progress),
-    /// The breaking point of the run.
-    Found(Box<BreakingPoint>),
+    /// The breaking point of a run: first its estimate, and then the confirmed one.
+    Found(usize, Box<BreakingPoint>),
     /// What there is to say about the run without a fault, and the time of the faults.
     Baseline(Vec<String>, Time),
     /// The next fault was tried.
@@ -56,15 +56,21 @@ async fn answer(
 ) -> Result<(), String> {
     let study = Study::new(request)?;
     report.emit(Update::Prepared(study.notes.clone(), study.has_options));
+    let mut estimates = Vec::new();
     for (lane, title) in study.titles.iter().enumerate() {
         report.emit(Update::Lane(title.clone()));
         match request.question {
             Question::BreakingPoint => {
-                let found = BreakingPoint::find(&study, lane, None, progress).await?;
-                report.emit(Update::Found(Box::new(found)));
+                let estimate = BreakingPoint::estimate(&study, lane, None, progress).await?;
+                report.emit(Update::Found(lane, Box::new(estimate.clone())));
+                estimates.push(estimate);
             }
             Question::SingleFaults => try_faults(&study, lane, report, progress).await?,
         }
+    }
+    for (lane, estimate) in estimates.iter().enumerate() {
+        let found = estimate.confirmed(&study, lane, None, progress).await?;
+        report.emit(Update::Found(lane, Box::new(found)));
     }
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! `interleave breaking-point`.
+//! The first estimate of `interleave breaking-point`.
 //!
 //! By the bottleneck law, throughput is limited to 1 / the largest demand per server.
 //! A demand is the number of visits of a request times the time of a visit. The tests compute each limit
@@ -6,19 +6,19 @@
 
 use serde_json::Value;
 
-use super::{DESIGN, answer, ask, broken, checked, text};
+use super::{DESIGN, answer, ask, broken, checked, rate, text};
 use crate::scenario_cli::out;
 
 const ERRORS: &str = "expect at end load.errors < 1%";
 /// 8 workers with 10 ms each: 800 a second.
 const APP: &str = "service App replicas=2 workers=4 time=10ms\ncall Users > App";
 
-fn found(lines: &str, options: &[&str]) -> Value {
-    answer("breaking-point", lines, options).0["lanes"][0].clone()
+fn estimate(lines: &str, options: &[&str]) -> (Value, i32) {
+    answer("breaking-point", lines, &[options, &["--estimate"]].concat())
 }
 
-fn rate(run: &Value) -> f64 {
-    run["rate"].as_f64().unwrap_or_else(|| panic!("{run} has no rate"))
+fn found(lines: &str, options: &[&str]) -> Value {
+    estimate(lines, options).0["lanes"][0].clone()
 }
 
 /// The goal allows 1 % of errors, the queues take up to 100 requests each, and the search stops at 4 %.
@@ -124,7 +124,7 @@ fn autoscaling_counts_with_all_its_replicas_unless_the_text_stays_as_written() {
 fn a_protocol_without_goals_or_load_gets_both() {
     let lines = "raft nodes=3 heartbeat=500ms election=2s..3s\nnetwork delay=1ms
         at 0s fire n1 election\nat 0s serve all time=500us queue=10000";
-    let (json, code) = answer("breaking-point", lines, &[]);
+    let (json, code) = estimate(lines, &[]);
     assert!(text(&json["notes"][0]).contains("99 % within 1 s, and fewer than 1 % fail"), "{json}");
     assert_near(&json["lanes"][0], 1.0 / (5.0 * 0.0005));
     assert!(text(&json["lanes"][0]["cause"]["words"]).starts_with("n1 (leader) saturates"));
@@ -152,15 +152,15 @@ fn a_goal_about_latency_alone_is_not_kept_by_refusing_requests() {
 #[test]
 fn a_design_that_holds_at_the_limit_says_so() {
     let lines = format!("{DESIGN}\nservice App workers=100 time=1ms\ncall Users > App");
-    let output = ask("breaking-point", &lines, &["--require", "10000"]);
-    let headline = "The goals hold at 10,000 requests a second, the most that can be simulated.";
+    let output = ask("breaking-point", &lines, &["--require", "10000", "--estimate"]);
+    let headline = "First estimate: the goals hold at 10,000 requests a second, the most that can be simulated.";
     assert_eq!((out(&output).lines().next(), output.status.code()), (Some(headline), Some(0)));
 }
 
 #[test]
 fn a_design_that_fails_at_any_rate_says_why() {
     let lines = format!("{DESIGN}\nservice App errors=20%\ncall Users > App\n{ERRORS}");
-    let (json, code) = answer("breaking-point", &lines, &[]);
+    let (json, code) = estimate(&lines, &[]);
     let found = &json["lanes"][0];
     assert_eq!((&found["holds"], code), (&Value::Null, 1));
     assert!(text(&found["cause"]["words"]).contains("App fails 20 % of its requests"), "{found}");
@@ -183,7 +183,7 @@ fn faults_spikes_and_captions_are_left_out_and_named() {
         "at 0s load 100/s\nat 2s load 400/s for=10s\nat 14s crash App\nat 14.01s restart App
         say 1s \"Calm.\"\nexpect at 1s load.arrived < 200\nuntil 20s";
     let lines = format!("{DESIGN}\n{APP}\n{lines}\n{ERRORS}");
-    let (json, _) = answer("breaking-point", &lines, &[]);
+    let (json, _) = estimate(&lines, &[]);
     assert_near(&json["lanes"][0], 800.0);
     assert_eq!(json["notes"].as_array().map(Vec::len), Some(3), "{}", json["notes"]);
     assert_eq!(checked(&json["lanes"][0]["holds"]), Some(0));
@@ -198,12 +198,12 @@ fn two_designs_side_by_side_each_get_an_answer() {
     let lines = "beside design\nfirst title \"=Small\"\nfirst service App workers=4 time=10ms
         second service App workers=12 time=10ms\ncall Users > App";
     let lines = format!("{DESIGN}\n{lines}\n{ERRORS}");
-    let (json, code) = answer("breaking-point", &lines, &["--require", "600"]);
+    let (json, code) = estimate(&lines, &["--require", "600"]);
     assert_near(&json["lanes"][0], 400.0);
     assert_near(&json["lanes"][1], 1_200.0);
     assert_eq!((&json["lanes"][1]["passed"], code), (&Value::Bool(true), 1));
 
-    let table = out(&ask("breaking-point", &lines, &["--csv"]));
+    let table = out(&ask("breaking-point", &lines, &["--csv", "--estimate"]));
     assert_eq!(table.lines().count(), 3, "{table}");
     assert!(table.contains("'=Small"), "{table}");
 }
@@ -211,7 +211,8 @@ fn two_designs_side_by_side_each_get_an_answer() {
 #[test]
 fn the_exit_code_says_whether_the_required_rate_holds() {
     let lines = format!("{DESIGN}\n{APP}\n{ERRORS}");
-    let code = |rate| ask("breaking-point", &lines, &["--require", rate]).status.code();
+    let code =
+        |rate| ask("breaking-point", &lines, &["--require", rate, "--estimate"]).status.code();
     assert_eq!(["700", "900/s", "0", "10001"].map(code), [0, 1, 2, 2].map(Some));
 
     let spike = format!("{lines}\nat 0s load 1/s\nat 1s load 1000/s for=1ms");
@@ -303,4 +304,37 @@ call Users > Gate\ncall Gate > App\ncall App > Orders";
     assert!(words.starts_with("App saturates in West"), "{words}");
     let eager = lines.replace("max=6", "max=6 target=40%");
     assert_limit(&eager, 3.0 * 2.0 * 8.0 / 0.040, "hot_node", "App");
+}
+
+/// A cache misses each of 100 keys once in 2 s: 50 of 200 requests a second, but only 50 of 1,000.
+#[test]
+fn the_rate_of_the_text_is_tried_if_a_lower_one_fails() {
+    let lines = "request page\nservice App workers=256\ncache Cache ttl=2s coalesce=on
+database Db time=80ms connections=50\ncall Users > App\ncall App > Db cache=Cache
+at 0s load 3000/s keys=100\nexpect at end load.p80 < 50ms";
+    let (json, code) = estimate(&format!("{DESIGN}\n{lines}"), &["--require", "100"]);
+    let found = &json["lanes"][0];
+    assert!(rate(&found["holds"]) >= 3_000.0, "{found}");
+    assert!(found["remarks"].to_string().contains("A lower rate is not always better"), "{found}");
+    assert_eq!(code, 1);
+}
+
+/// 4 workers with 10 ms each take 400 requests a second. Long before that, some wait for over 10 ms.
+#[test]
+fn a_bound_is_a_goal_whatever_its_time() {
+    for (expect, goal) in [
+        ("always load.p99 < 20ms", "99 % within 20 ms, at all times"),
+        ("never load.p99 >= 20ms", "99 % within 20 ms, at all times"),
+        ("from 2s to 8s load.p99 < 20ms", "99 % within 20 ms, from 2 s on"),
+        ("from 30s to end load.p99 < 20ms", "99 % within 20 ms, from 30 s on"),
+        ("at 5s load.p99 < 20ms", "99 % within 20 ms"),
+        ("at end App.load_busy < 60", "App.load_busy < 60"),
+    ] {
+        let lines = "service App time=10ms p99=15ms workers=4\ncall Users > App\nat 0s load 10/s";
+        let lines = format!("{DESIGN}\n{lines}\nexpect {expect}\nuntil 40s");
+        let (json, code) = estimate(&lines, &["--require", "300"]);
+        let found = &json["lanes"][0];
+        assert_eq!((broken(&found["breaks"]["goals"]), code), (vec![goal], 1), "{expect}");
+        assert!(rate(&found["holds"]) > 80.0, "{expect}: {found}");
+    }
 }

@@ -1,8 +1,10 @@
 //! Goals, the breaking point, and single faults.
 
+mod aftermath;
 mod breaking_point;
 mod goals;
 mod single_faults;
+mod sustained;
 
 use std::process::Output;
 
@@ -29,6 +31,20 @@ fn answer(command: &str, lines: &str, options: &[&str]) -> (Value, i32) {
 
 fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_else(|| panic!("{value} is no text"))
+}
+
+fn rate(run: &Value) -> f64 {
+    run["rate"].as_f64().unwrap_or_else(|| panic!("{run} has no rate"))
+}
+
+fn faults(json: &Value) -> &[Value] {
+    json["lanes"][0]["faults"].as_array().expect("faults")
+}
+
+/// The first fault of a node, a part or a region.
+fn about<'a>(json: &'a Value, name: &str) -> &'a Value {
+    let fault = faults(json).iter().find(|fault| fault["name"] == name);
+    fault.unwrap_or_else(|| panic!("no fault of {name}"))
 }
 
 /// The words of the broken goals of a run.

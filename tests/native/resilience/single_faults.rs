@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{DESIGN, answer, ask, broken, checked, text};
+use super::{DESIGN, about, answer, ask, broken, checked, faults, text};
 use crate::scenario_cli::out;
 
 /// One balancer, three servers of which two suffice, and a database with a standby.
@@ -11,19 +11,11 @@ const SHOP: &str = "balancer Gate retries=1 timeout=200ms\nservice App replicas=
     call App > Orders timeout=100ms\nat 0s load 100/s\nuntil 12s";
 const RECOVERY: &str = "expect at end load.recent.errors < 1%";
 
-fn faults(json: &Value) -> &[Value] {
-    json["lanes"][0]["faults"].as_array().expect("faults")
-}
-
-/// The name and the kind of each fault with a verdict.
+/// The name and the kind of each fault with a verdict, without slow replicas.
 fn with_verdict(json: &Value, verdict: &str) -> Vec<String> {
-    let chosen = faults(json).iter().filter(|fault| fault["verdict"] == verdict);
+    let chosen =
+        faults(json).iter().filter(|fault| fault["verdict"] == verdict && fault["kind"] != "slow");
     chosen.map(|fault| format!("{} {}", text(&fault["kind"]), text(&fault["name"]))).collect()
-}
-
-fn about<'a>(json: &'a Value, name: &str) -> &'a Value {
-    let fault = faults(json).iter().find(|fault| fault["name"] == name);
-    fault.unwrap_or_else(|| panic!("no fault of {name}"))
 }
 
 #[test]
@@ -40,10 +32,10 @@ fn what_has_no_spare_breaks_the_goals() {
     }
     let primary = about(&json, "Orders-1");
     assert_eq!(primary["fault"], "Orders-1 (primary) crashes");
-    assert!(text(&primary["text"]).contains("at 6s crash Orders-1\n"), "{primary}");
+    assert!(text(&primary["text"]).contains("at 5s crash Orders-1\n"), "{primary}");
 }
 
-/// The failover takes at least 1 s of 12, in which every request fails.
+/// The failover takes at least 1 s of 30, in which every request fails.
 #[test]
 fn a_failover_breaks_a_goal_about_the_whole_run_and_recovers() {
     let lines = format!("{DESIGN}\n{SHOP}\nexpect at end load.errors < 2%");
@@ -79,7 +71,7 @@ fn a_lost_consumer_shows_as_a_backlog() {
 fn a_region_may_fail_if_it_leaves_a_majority() {
     let raft = |regions| answer("single-faults", &format!("raft nodes=5\n{regions}"), &[]);
     let (even, code) = raft("region Frankfurt n1 n2\nregion Virginia n3 n4\nregion Tokyo n5");
-    assert_eq!((with_verdict(&even, "survived").len(), code), (5 + 3 * 2, 0), "{even}");
+    assert_eq!((with_verdict(&even, "survived").len(), code), (5 + 3 * 2 + 3, 0), "{even}");
     assert!(text(&even["notes"][0]).contains("fewer than 1 % fail in the last second"));
 
     let (uneven, code) = raft("region Frankfurt n1 n2 n3\nregion Virginia n4\nregion Tokyo n5");
@@ -95,7 +87,8 @@ fn a_design_needs_each_part_in_a_second_region() {
         service App replicas=2 in=East,West\ndatabase Orders in=East\ncall Users > App
         call App > Orders\nat 0s load 100/s\nuntil 12s";
     let (json, _) = answer("single-faults", &format!("{DESIGN}\n{lines}"), &[]);
-    let breaks = ["part App", "node Orders", "region_crashed East", "region_cut_off East"];
+    let breaks =
+        ["part App", "node Orders", "region_crashed East", "region_cut_off East", "link East|West"];
     assert_eq!(with_verdict(&json, "breaks"), breaks);
 }
 
@@ -136,7 +129,7 @@ fn a_table_has_a_row_for_each_fault_of_each_run() {
         call Users > App\nat 0s load 50/s";
     let table = out(&ask("single-faults", &format!("{DESIGN}\n{lines}"), &["--csv"]));
     let verdicts: Vec<bool> = table.lines().skip(1).map(|row| row.contains("survived")).collect();
-    assert_eq!(verdicts, [false, true, false], "{table}");
+    assert_eq!(verdicts, [false, true, true, false], "{table}");
     assert!(table.contains("'=One"), "{table}");
 }
 
@@ -209,7 +202,8 @@ call Users > Gate\ncall Gate > App\nat 0s load 5/s\nuntil 10s";
     for seed in 1..13 {
         let (json, _) = answer("single-faults", &format!("{DESIGN}\nseed {seed}\n{lines}"), &[]);
         assert_eq!(with_verdict(&json, "breaks").len(), 3, "seed {seed}");
-        assert!(faults(&json).iter().all(|fault| checked(fault) == Some(1)), "seed {seed}");
+        let mut crashes = faults(&json).iter().filter(|fault| fault["kind"] != "slow");
+        assert!(crashes.all(|fault| checked(fault) == Some(1)), "seed {seed}");
     }
 }
 
@@ -230,5 +224,8 @@ fn a_split_brain_is_told_although_its_clients_get_answers() {
     let lines = "primary_replica nodes=3 clients=1\nregion Home n1 c1\nregion Away n2 n3";
     let (json, _) = answer("single-faults", lines, &[]);
     let split = faults(&json).iter().filter(|it| it["remarks"].to_string().contains("2 primaries"));
-    assert_eq!(Vec::from_iter(split.map(|it| text(&it["kind"]))), ["region_cut_off"; 2]);
+    assert_eq!(
+        Vec::from_iter(split.map(|it| text(&it["kind"]))),
+        ["region_cut_off", "region_cut_off", "link"]
+    );
 }

@@ -51,6 +51,7 @@ const SLOW: &[&str] = &[
     "reads_miss_the_latest_write_as_often",
     "released_results_with_code",
     "the_default_seeds_",
+    "the_rate_of_two_regions_is_sustained",
     "the_search_finds_every_flaw",
     "traces::a_clock_that_counts_every_event",
     "traces::a_part_of_a_run",

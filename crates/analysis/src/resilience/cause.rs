@@ -102,6 +102,11 @@ impl<'a> Usage<'a> {
             && self.nodes.iter().all(|it| it.busy < IDLE && it.refused == 0)
     }
 
+    /// Returns true if a node has no room for more work.
+    pub fn is_saturated(&self) -> bool {
+        self.nodes.iter().any(|it| it.busy >= SATURATED)
+    }
+
     /// What limits the run.
     pub fn cause(&self) -> Cause {
         self.trial.design.as_ref().map_or_else(|| self.of_servers(), |it| self.of_design(it))
@@ -141,7 +146,7 @@ impl<'a> Usage<'a> {
         let part_of = |node| design.parts.iter().position(|part| part.nodes.contains(&node));
         let backlog = self.trial.backlog().and_then(|(node, _)| part_of(node));
         let backed_up = backlog.map(|it| &design.parts[it]).filter(|it| it.kind == Kind::Queue);
-        let giving_up = || Some(hidden::dead_letters(&*self.trial.run, design)?.0);
+        let giving_up = || Some(hidden::dead_letters(&*self.trial.run, design, &[])?.0);
         if let Some(queue) = backed_up.or_else(giving_up) {
             return self.behind(design, queue);
         }

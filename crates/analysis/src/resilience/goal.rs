@@ -2,11 +2,11 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::bound::Bound;
 use super::words::{show_share, show_time, spaced};
-use interleave_model::types::{SECOND, Span};
+use interleave_model::types::{SECOND, Span, Time};
 use interleave_model::view::Value;
 use interleave_scenario::expect::{Expectation, Fact, LoadFact, Op, When};
-use interleave_scenario::fact::Scene;
 use interleave_scenario::{Expect, Scenario, units};
 use interleave_sim::info::PropertyInfo;
 use interleave_sim::meter::{Meter, Metric};
@@ -22,6 +22,8 @@ pub enum Goal {
     Load(LoadFact),
     /// A property that is never violated.
     Property(&'static PropertyInfo),
+    /// Any other bound: one that holds for a period, or one on a count or on a field of nodes.
+    Bound(Bound),
 }
 
 /// A goal, and how a run does by it.
@@ -37,6 +39,8 @@ pub struct Standing {
     pub number: Option<u64>,
     /// `None` before a request has ended, and for a property that is not promised.
     pub holds: Option<bool>,
+    /// Why the structure of a design cannot guarantee the goal, in words that follow "because".
+    pub not_guaranteed: Option<String>,
 }
 
 impl Goal {
@@ -60,13 +64,20 @@ impl Goal {
 
     /// Returns the goal of an `expect` line, if it is one.
     pub fn of(expect: &Expect, scenario: &Scenario) -> Option<Goal> {
-        let fact = match &expect.what {
+        let usual = match &expect.what {
             Expectation::Holds(place) => {
-                return Some(Goal::Property(&scenario.entry.info.properties[*place]));
+                Some(Goal::Property(&scenario.entry.info.properties[*place]))
             }
-            Expectation::Fact(When::At(at), Fact::Load(fact)) if *at == scenario.until => fact,
-            _ => return None,
+            Expectation::Fact(When::At(at), Fact::Load(fact)) if *at == scenario.until => {
+                Goal::at_end(fact)
+            }
+            _ => None,
         };
+        usual.or_else(|| Bound::of(expect, scenario).map(Goal::Bound))
+    }
+
+    /// Returns the goal that a fact holds at the end, if it bounds a latency or a share of the requests.
+    pub fn at_end(fact: &LoadFact) -> Option<Goal> {
         let is_upper = matches!(fact.op, Op::Less | Op::AtMost);
         let is_none = fact.value == 0 && matches!(fact.op, Op::Equal | Op::AtMost);
         let is_goal = match fact.metric {
@@ -87,9 +98,31 @@ impl Goal {
         scenario.expects.iter().filter_map(|expect| Goal::of(expect, scenario)).collect()
     }
 
+    /// Its bound on a latency or on a share of the requests, if it has one up to the end of the run.
+    pub fn load(&self) -> Option<LoadFact> {
+        match self {
+            Goal::Load(fact) => Some(fact.clone()),
+            Goal::Bound(Bound { fact: Fact::Load(fact), to: None, .. }) => {
+                Goal::at_end(fact)?.load()
+            }
+            _ => None,
+        }
+    }
+
     /// Returns true if it bounds the share of all failed requests.
     pub fn bounds_errors(&self) -> bool {
-        matches!(self, Goal::Load(LoadFact { metric: Metric::Errors | Metric::Answered, .. }))
+        self.load().is_some_and(|it| matches!(it.metric, Metric::Errors | Metric::Answered))
+    }
+
+    /// Returns true if it bounds a latency.
+    pub fn bounds_latency(&self) -> bool {
+        matches!(self, Goal::Load(fact) | Goal::Bound(Bound { fact: Fact::Load(fact), .. })
+            if fact.metric.is_latency())
+    }
+
+    /// Returns true if it is about the last second of the run alone.
+    pub fn is_recent(&self) -> bool {
+        matches!(self, Goal::Load(fact) if fact.recent)
     }
 
     /// Returns true if two goals differ at most in their bounds.
@@ -103,8 +136,7 @@ impl Goal {
 
     /// The same goal for the last second, if it is about the load.
     pub fn at_last(&self) -> Option<Goal> {
-        let Goal::Load(fact) = self else { return None };
-        let mut fact = fact.clone();
+        let mut fact = self.load()?;
         fact.recent = true;
         Some(Goal::Load(fact))
     }
@@ -113,6 +145,7 @@ impl Goal {
     pub fn expect(&self) -> String {
         let fact = match self {
             Goal::Property(property) => return format!("always {}", property.id),
+            Goal::Bound(bound) => return bound.expect(),
             Goal::Load(fact) => fact,
         };
         let name = match (fact.metric, Metric::NAMED.iter().find(|it| it.1 == fact.metric)) {
@@ -128,6 +161,11 @@ impl Goal {
     pub fn words(&self) -> String {
         let fact = match self {
             Goal::Load(fact) => fact,
+            Goal::Bound(bound) => {
+                let usual =
+                    if let Fact::Load(fact) = &bound.fact { Goal::at_end(fact) } else { None };
+                return usual.map_or(bound.text.clone(), |it| it.words()) + &bound.period();
+            }
             Goal::Property(property) => {
                 return match property.id {
                     Goal::OWN_WRITES => "users read their own writes",
@@ -159,13 +197,43 @@ impl Goal {
         if fact.recent { words + " in the last second" } else { words }
     }
 
-    /// Judges a run as if it ended now.
+    /// Judges a run as if it ended now. A bound for a period stays open unless this moment breaks it.
     pub fn standing(&self, run: &dyn Session) -> Standing {
-        let (holds, value, number) = match self {
-            Goal::Load(fact) => judge_load(fact, run),
+        self.with(match self {
+            Goal::Load(fact) => judge_load(fact, run.truth().and_then(|it| it.meter()), run.now()),
             Goal::Property(property) => judge_property(property, run),
+            Goal::Bound(bound) if bound.from.is_some() && !bound.covers(run.now()) => {
+                (None, String::new(), None)
+            }
+            Goal::Bound(bound) => match bound.breach(run) {
+                Some(why) => (Some(false), why, None),
+                None => (bound.from.is_none().then_some(true), String::new(), None),
+            },
+        })
+    }
+
+    /// Judges all requests that a meter has counted, if the goal is about the [load](Goal::load).
+    pub(super) fn standing_by(&self, meter: &Meter, now: Time) -> Option<Standing> {
+        let mut fact = self.load()?;
+        fact.recent = false;
+        Some(self.with(judge_load(&fact, Some(meter), now)))
+    }
+
+    fn with(&self, (holds, value, number): Judged) -> Standing {
+        let (goal, expect) = (self.words(), Some(self.expect()));
+        Standing { goal, expect, value, number, holds, not_guaranteed: None }
+    }
+
+    /// Returns true if other requests could as well have put a value on the other side of the bound.
+    pub(super) fn is_close(&self, value: u64) -> bool {
+        let Some(fact) = self.load() else { return false };
+        let (value, bound) = match fact.metric {
+            Metric::Answered => (WHOLE - value, WHOLE - fact.value),
+            _ => (value, fact.value),
         };
-        Standing { goal: self.words(), expect: Some(self.expect()), value, number, holds }
+        // A single request decides a bound of none, and one on the maximum.
+        let is_extreme = bound == 0 || fact.metric == Metric::Percentile(100);
+        value * 2 <= bound * 3 && (is_extreme || bound * 2 <= value * 3)
     }
 
     /// Returns true if a bound on the whole run cannot hold once so many `requests` have arrived.
@@ -196,6 +264,18 @@ impl Goal {
 }
 
 impl Standing {
+    /// A broken goal that has no `expect` line.
+    pub(super) fn unwritten(goal: &str, value: String) -> Standing {
+        let (goal, holds) = (goal.to_string(), Some(false));
+        Standing { goal, expect: None, value, number: None, holds, not_guaranteed: None }
+    }
+
+    /// Returns true if the goal is a property.
+    pub(super) fn is_property(&self) -> bool {
+        let fact = self.expect.as_ref().and_then(|it| it.strip_prefix("always "));
+        fact.is_some_and(|it| !it.contains(' '))
+    }
+
     /// Returns true if the run breaks the goal.
     pub fn is_broken(&self) -> bool {
         self.holds == Some(false)
@@ -203,6 +283,9 @@ impl Standing {
 
     /// The goal with its value: `99 % within 300 ms: 840 ms`.
     pub fn words(&self) -> String {
+        if let Some(why) = self.not_guaranteed.as_ref().filter(|_| !self.is_broken()) {
+            return format!("{}: not guaranteed, because {why}", self.goal);
+        }
         let colon = if self.value.is_empty() { "" } else { ": " };
         format!("{}{colon}{}", self.goal, self.value)
     }
@@ -213,6 +296,38 @@ impl Standing {
     }
 }
 
+/// The latest time that one of the goals names, apart from the end.
+pub fn last_named(goals: &[Goal]) -> Time {
+    let times = goals.iter().filter_map(|goal| match goal {
+        Goal::Bound(bound) => bound.to.or(bound.from),
+        _ => None,
+    });
+    times.max().unwrap_or(0)
+}
+
+/// Returns true if one of the goals is broken.
+pub fn any_broken(goals: &[Standing]) -> bool {
+    goals.iter().any(Standing::is_broken)
+}
+
+/// The broken properties as they follow `expect`, if no other goal is broken.
+pub fn broken_properties(goals: &[Standing]) -> Option<Vec<String>> {
+    let broken = goals.iter().filter(|it| it.is_broken());
+    broken.map(|it| it.expect.clone().filter(|_| it.is_property())).collect()
+}
+
+/// Returns the `goals`, with each broken one of some `others` in place of one that is not.
+pub fn worst(mut goals: Vec<Standing>, others: Vec<Standing>) -> Vec<Standing> {
+    for other in others.into_iter().filter(Standing::is_broken) {
+        match goals.iter_mut().find(|it| it.goal == other.goal) {
+            Some(same) if same.is_broken() => {}
+            Some(same) => *same = other,
+            None => goals.push(other),
+        }
+    }
+    goals
+}
+
 /// Whether a goal holds, and its value in words and as a number.
 type Judged = (Option<bool>, String, Option<u64>);
 
@@ -220,13 +335,17 @@ fn bound(fact: &LoadFact) -> String {
     if fact.is_share { units::show_share(fact.value as u32) } else { Span(fact.value).to_string() }
 }
 
-fn judge_load(fact: &LoadFact, run: &dyn Session) -> Judged {
-    let meter = run.truth().and_then(|truth| truth.meter());
-    let has = |metric| meter.is_some_and(|it| it.share(metric, fact.recent, run.now()) > 0);
-    if !has(Metric::Answered) && !has(Metric::Errors) {
+fn judge_load(fact: &LoadFact, meter: Option<&Meter>, now: Time) -> Judged {
+    let has = |meter: &Meter, metric| meter.share(metric, fact.recent, now) > 0;
+    let Some(meter) = meter.filter(|it| has(it, Metric::Answered) || has(it, Metric::Errors))
+    else {
         return (None, "no request has ended".to_string(), None);
-    }
-    let number = Scene::new(run).measure(fact, run.now());
+    };
+    let number = match (fact.is_share, fact.recent) {
+        (true, _) => Some(meter.share(fact.metric, fact.recent, now)),
+        (false, true) => meter.recent(fact.metric, now),
+        (false, false) => meter.total(fact.metric),
+    };
     let show = if fact.is_share { show_share } else { show_time };
     let holds = number.is_some_and(|number| fact.op.compare(number, fact.value));
     (Some(holds), number.map_or("no request was answered".to_string(), show), number)

@@ -4,27 +4,70 @@
 use super::backlog;
 use super::goal::{Goal, Standing};
 use super::words::show_share;
-use interleave_design::{Blueprint, Details, Part};
+use interleave_design::{Blueprint, Details, Kind, Part};
 use interleave_model::types::{NodeId, Time};
 use interleave_model::view::{Tone, Value};
-use interleave_sim::session::Session;
+use interleave_scenario::{FullScenario, parse_full};
+use interleave_sim::session::{Session, Watch};
+
+/// The dead letters of each part that no error rate has caused, and all messages that have ended there.
+pub type Letters = Vec<(u64, u64)>;
 
 /// The broken goals that have no `expect` line: that no backlog grows, from the time at which the
-/// load is steady, and that queues give up no messages.
+/// load is steady, and that queues give up no messages after some `earlier` ones.
 pub fn unwritten_goals(
     run: &dyn Session,
     design: Option<&Blueprint>,
     steady_from: Option<Time>,
+    earlier: &[(u64, u64)],
 ) -> Vec<Standing> {
-    let backlog = backlog::growing(run, design, steady_from.unwrap_or(0));
-    let backlog = backlog.map(|(node, length)| Standing {
-        goal: "no backlog keeps growing".to_string(),
-        expect: None,
-        value: format!("{length} wait at {}", run.cast().name(node)),
-        number: None,
-        holds: Some(false),
-    });
-    backlog.into_iter().chain(design.and_then(|it| Some(dead_letters(run, it)?.1))).collect()
+    let growing = backlog::growing(run, design, steady_from.unwrap_or(0));
+    let growing =
+        growing.map(|(node, length)| format!("{length} wait at {}", run.cast().name(node)));
+    let backlog = growing.or_else(|| abandoned(run, design?));
+    let backlog = backlog.map(|value| Standing::unwritten("no backlog keeps growing", value));
+    let letters = design.and_then(|it| Some(dead_letters(run, it, earlier)?.1));
+    backlog.into_iter().chain(letters).collect()
+}
+
+/// Names a broker that has lost all nodes of a consumer. Its backlog grows, however rare its messages are.
+fn abandoned(run: &dyn Session, design: &Blueprint) -> Option<String> {
+    let reaches = |from, to: &NodeId| run.node(*to).up && !run.link(from, *to).cut;
+    let mut queues = design.parts.iter().enumerate().filter(|(_, it)| it.kind == Kind::Queue);
+    queues.find_map(|(index, queue)| {
+        let calls = design.parts.iter().flat_map(|it| &it.calls).filter(|it| it.callee == index);
+        let sent = calls.filter(|it| it.chance > 0).fold(0, |kinds, it| kinds | it.requests);
+        let brokers = || queue.nodes.iter().filter(|it| reaches(NodeId(0), it));
+        let calls = queue.calls.iter().filter(|it| it.requests & sent != 0);
+        let lost = calls.map(|it| &design.parts[it.callee]).find(|consumer| {
+            brokers().any(|broker| !consumer.nodes.iter().any(|it| reaches(*broker, it)))
+        })?;
+        let words = format!("no node of {} takes the messages of {}", lost.name, queue.name);
+        design.gap(index).is_none().then_some(words)
+    })
+}
+
+/// The properties that are goals of a run and that its design cannot guarantee, as they follow
+/// `expect`, each with the reason. The engine tells that only while they are no goals.
+pub fn not_guaranteed(full: &FullScenario, lane: usize) -> Vec<(String, &'static str)> {
+    let Some(scenario) = full.lanes().nth(lane).filter(|it| it.entry.is_composed()) else {
+        return Vec::new();
+    };
+    let mut lines = full.document.lines().to_vec();
+    let mut wanted = Vec::new();
+    for expect in &scenario.expects {
+        if let Some(Goal::Property(property)) = Goal::of(expect, scenario)
+            && [Goal::OWN_WRITES, Goal::WRITES_KEPT].contains(&property.id)
+        {
+            lines[expect.line as usize - 1].clear();
+            wanted.push(property.id);
+        }
+    }
+    let start = || parse_full(&lines.join("\n")).ok()?.start_lane(lane, Watch::PROPERTIES).ok();
+    let run = (!wanted.is_empty()).then(start).flatten();
+    let verdicts = run.iter().flat_map(|run| run.full_verdicts());
+    let verdicts = verdicts.filter(|it| wanted.contains(&it.property.id));
+    verdicts.filter_map(|it| Some((Goal::Property(it.property).expect(), it.waiver?))).collect()
 }
 
 /// A clause for each property that has failed without being promised, and for a warning on the stage.
@@ -36,16 +79,28 @@ pub fn breaches(run: &dyn Session) -> Vec<String> {
     clauses.chain(warning.map(|it| format!("ends with “{}”", it.text))).collect()
 }
 
-/// The first queue that has given up 1 % of its messages, with the goal that this breaks. Failures by
-/// an error rate happen at any load, and do not count.
-pub fn dead_letters<'a>(run: &dyn Session, design: &'a Blueprint) -> Option<(&'a Part, Standing)> {
-    design.parts.iter().find_map(|part| {
+/// The letters of a run so far.
+pub fn letters(run: &dyn Session, design: &Blueprint) -> Letters {
+    let of_part = |part: &Part| {
         let [dead, by_chance, handled] =
             ["dead_letters", "dead_by_chance", "handled"].map(|field| total(run, part, field));
-        let share = noticeable(dead - by_chance, dead + handled)?;
-        let goal = "fewer than 1 % of the messages become dead letters".to_string();
-        let value = format!("{share} at {}", part.name);
-        Some((part, Standing { goal, expect: None, value, number: None, holds: Some(false) }))
+        (dead - by_chance, dead + handled)
+    };
+    design.parts.iter().map(of_part).collect()
+}
+
+/// The first queue that has given up 1 % of its messages after some `earlier` ones, with the goal that
+/// this breaks. Failures by an error rate happen at any load, and do not count.
+pub fn dead_letters<'a>(
+    run: &dyn Session,
+    design: &'a Blueprint,
+    earlier: &[(u64, u64)],
+) -> Option<(&'a Part, Standing)> {
+    letters(run, design).into_iter().enumerate().find_map(|(index, (dead, ended))| {
+        let (part, before) = (&design.parts[index], earlier.get(index).unwrap_or(&(0, 0)));
+        let share = noticeable(dead.saturating_sub(before.0), ended.saturating_sub(before.1))?;
+        let goal = "fewer than 1 % of the messages become dead letters";
+        Some((part, Standing::unwritten(goal, format!("{share} at {}", part.name))))
     })
 }
 
@@ -69,6 +124,21 @@ pub fn cold_cache<'a>(run: &dyn Session, design: &'a Blueprint, part: usize) -> 
         let [keys, misses, evictions] =
             ["keys", "misses", "evictions"].map(|field| total(run, cache, field));
         evictions == 0 && 2 * keys > misses
+    })
+}
+
+/// Explains the refusals of a part behind a cache that sends it all misses of an expired key.
+pub fn stampede(run: &dyn Session, design: &Blueprint) -> Option<String> {
+    let lets_through = |cache: &&Part| matches!(cache.details, Details::Cache(rules) if rules.ttl.is_some() && !rules.coalesces);
+    design.parts.iter().enumerate().find_map(|(index, part)| {
+        let cache = &design.caches_before(index).find(lets_through)?.name;
+        (total(run, part, "refused") > 0).then(|| {
+            format!(
+                "{} refuses requests at times. When a value of {cache} expires, all requests for it \
+                 miss at once; with `coalesce=on`, only one does.",
+                part.name
+            )
+        })
     })
 }
 

@@ -4,22 +4,40 @@
 //! the user can open it. Runs happen in turns and report their `Progress`: the caller decides where,
 //! and may drop them. `docs/design-answers.md` is the manual.
 
+mod aftermath;
 mod backlog;
+mod bound;
 mod breaking_point;
 mod cause;
+mod confirm;
+mod estimate;
+mod expects;
+mod faults;
 mod goal;
 mod hidden;
+mod limit;
+mod period;
+mod record;
 mod search;
 mod single_faults;
 mod study;
+mod sustained;
 mod timing;
 mod trial;
 mod words;
 
-pub use breaking_point::{BreakingPoint, Limit, Tried};
+pub use breaking_point::BreakingPoint;
+pub use faults::Fault;
 pub use goal::Standing;
+pub use limit::{Limit, Tried};
 pub use single_faults::{Baseline, Outcome, Verdict};
 pub use study::{Question, Request, Study};
+pub use trial::Progress;
 pub use words::show_rate;
 #[cfg(target_arch = "wasm32")]
-pub use {goal::Goal, hidden::unwritten_goals, study::blueprint, trial::Progress, words::spaced};
+pub use {
+    goal::Goal,
+    hidden::{not_guaranteed, unwritten_goals},
+    study::blueprint,
+    words::spaced,
+};

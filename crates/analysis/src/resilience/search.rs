@@ -1,6 +1,8 @@
 //! Chooses the next rate to try. A run costs time in proportion to its rate, so the search follows
 //! estimates to the limit, and only then closes in with growing steps and by halving.
 
+/// The first rate: cheap, and high enough to measure how busy it keeps the nodes.
+pub const FIRST_RATE: u32 = 200;
 /// The search ends when the two rates differ by at most so many per cent.
 const PRECISION: u32 = 4;
 
@@ -18,6 +20,11 @@ impl Search {
     /// Knows nothing yet.
     pub fn new(most: u32) -> Search {
         Search { most, holds: None, breaks: None, streak: (true, 0) }
+    }
+
+    /// Returns true if a rate may be tried, and lies between those that have held and broken.
+    pub fn is_open(&self, rate: u32) -> bool {
+        rate <= self.most && self.holds < Some(rate) && self.breaks.is_none_or(|high| rate < high)
     }
 
     /// Takes the result at a rate, and the limit that its run suggests. Returns the next rate, or `None`

@@ -2,17 +2,16 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::goal::Goal;
-use super::timing::{self, AFTER_FAULT};
+use super::expects::{self, Script};
+use super::goal::{self, Goal};
+use super::timing::{self, AFTER_FAULT, BEFORE_FAULT};
 use super::words::{show_rate, show_time};
 use interleave_design::Blueprint;
 use interleave_model::types::{SECOND, Span, Time};
 use interleave_scenario::design::{Edit, Subject};
-use interleave_scenario::expect::Expectation;
-use interleave_scenario::lex::lex;
 use interleave_scenario::limits::MAX_TIME;
 use interleave_scenario::revise::HeadPlace;
-use interleave_scenario::{Document, FullScenario, LANES, Scenario, parse_full};
+use interleave_scenario::{Document, FullScenario, Scenario, parse_full};
 use interleave_sim::action::{Action, Moment, Scheduled};
 use interleave_sim::load::{Load, MAX_RATE, USUAL_KEYS};
 use interleave_sim::meter::SLICE;
@@ -24,6 +23,8 @@ const USUAL_LOAD: (Time, u32) = (SECOND, 20);
 const SPARSE: u32 = 10;
 /// The longest time after a fault that the delays between regions can ask for.
 const AFTER_FAULT_MAX: Time = 30 * SECOND;
+/// The length of a burst.
+pub const BURST: Time = 2 * SECOND;
 
 /// A question about a scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -58,8 +59,19 @@ pub struct Study {
     pub has_options: bool,
     /// True if the load of the text gives way to a steady one.
     is_steady: bool,
+    own_rate: Option<u32>,
     /// The text with only the goals among its `expect` lines, and without captions.
     text: String,
+}
+
+/// When a single fault happens, and how long the system may need to deal with it.
+#[derive(Clone, Copy)]
+pub struct FaultTimes {
+    pub at: Time,
+    /// The time from which neither the fault nor the script changes anything.
+    pub quiet: Time,
+    /// The time for timeouts, failovers and start-ups.
+    pub reaction: Time,
 }
 
 impl Study {
@@ -71,9 +83,18 @@ impl Study {
             return Err("goals need a clock; remove the line `clock off`".to_string());
         }
         let mut notes = Vec::new();
-        let document = with_only_goals(&scenario, *question, &mut notes)?;
-
         let is_search = *question == Question::BreakingPoint;
+        let goals = scenario.lanes().map(|lane| {
+            let is_uniform = !lane.setup.script.iter().any(is_fault) && loads(lane).count() <= 1;
+            expects::of(
+                lane,
+                Script { is_uniform, takes_load: takes_load(lane) },
+                is_search,
+                &mut notes,
+            )
+        });
+        let document = expects::with_only(&scenario, &goals.collect::<Result<Vec<_>, _>>()?);
+
         let is_steady = is_search && !as_written;
         let has_options = scenario.lanes().any(|lane| {
             lane.setup.script.iter().any(is_fault) || is_search && loads(lane).count() > 1
@@ -112,6 +133,7 @@ impl Study {
             titles,
             has_options,
             is_steady,
+            own_rate: scenario.lanes().find_map(first_load).map(|(_, rate)| rate),
             text,
         })
     }
@@ -142,18 +164,39 @@ impl Study {
         Ok(most.min().unwrap_or(MAX_RATE))
     }
 
-    /// The text of the run at a rate, and the time from which that rate is steady, if it is.
-    pub(super) fn at_rate(&self, rate: u32) -> Result<(String, Option<Time>), String> {
+    /// The rate of the first load that the user has written, if there is one.
+    pub(super) fn own_rate(&self) -> Option<u32> {
+        self.own_rate
+    }
+
+    /// The same with the `nth` seed after its own.
+    pub(super) fn with_seed(&self, nth: u64) -> Result<Study, String> {
+        let scenario = read(&self.text)?;
+        let seed = scenario.setup.seed.wrapping_add(nth).to_string();
+        let place = HeadPlace { line: "seed", name: "" };
+        let text = match nth {
+            0 => self.text.clone(),
+            _ => scenario.document.with_head(place, Some(&seed)).to_string(),
+        };
+        Ok(Study { text, ..self.clone() })
+    }
+
+    /// The text of the run at a rate, and the time from which that rate is steady, if it is. A second
+    /// later, such a run has its `burst`: a higher rate for the time of [`BURST`].
+    pub(super) fn at_rate(
+        &self,
+        rate: u32,
+        burst: Option<u32>,
+    ) -> Result<(String, Option<Time>), String> {
         let scenario = read(&self.text)?;
         if !self.is_steady {
             let scripts: Vec<_> = scenario.lanes().map(|lane| scaled(lane, rate)).collect();
             return Ok((rewritten(&scenario, &scripts, scenario.until), None));
         }
         let designs = Vec::from_iter(scenario.lanes().filter_map(blueprint));
-        let keys = scenario.lanes().flat_map(loads).find_map(|(_, load)| load.keys);
-        let ramp = timing::warm_up(&designs, rate, keys.unwrap_or(USUAL_KEYS));
+        let ramp = warm_up(&scenario, rate);
         let from = begin(&scenario) + ramp.unwrap_or(0);
-        let until = MAX_TIME.min(from + timing::steady(&designs, rate));
+        let until = MAX_TIME.min(from.max(last_named(&scenario)) + timing::steady(&designs, rate));
         let steady = |lane: &Scenario| {
             let mut load = Load::at(rate);
             load.ramp = ramp;
@@ -166,27 +209,41 @@ impl Study {
             let mut script = lane.setup.script.clone();
             script.retain(|it| it.moment.at <= until && !matches!(it.action, Action::Load(_)));
             insert(&mut script, begin, Action::Load(load));
+            if let Some(rate) = burst {
+                let mut load = Load::at(rate);
+                load.hold = Some(BURST);
+                insert(&mut script, from + SECOND, Action::Load(load));
+            }
             script
         };
         let scripts: Vec<_> = scenario.lanes().map(steady).collect();
         Ok((rewritten(&scenario, &scripts, until), Some(from)))
     }
 
-    /// The time of a single fault: halfway from the beginning of the load to the end.
-    pub(super) fn fault_time(&self) -> Result<Time, String> {
+    /// The times of a single fault. None of them depends on `until`.
+    pub(super) fn fault_times(&self) -> Result<FaultTimes, String> {
         let scenario = read(&self.text)?;
-        Ok(begin(&scenario).midpoint(scenario.until) / SLICE * SLICE)
+        let (begin, rate) = (begin(&scenario), self.own_rate.unwrap_or(USUAL_LOAD.1));
+        let mut at = begin + warm_up(&scenario, rate).unwrap_or(0).max(BEFORE_FAULT);
+        // A load that ends early still meets the fault.
+        if let Some((off, Load { rate: 0, hold: None, .. })) = loads(&scenario).last() {
+            at = at.min(begin.midpoint(off));
+        }
+        let at = at / SLICE * SLICE;
+        let ends = scenario.lanes().flat_map(|lane| &lane.setup.script).map(end_of);
+        let quiet = ends.fold(at.max(last_named(&scenario)), Time::max).next_multiple_of(SECOND);
+        let reaction = match &Vec::from_iter(scenario.lanes().filter_map(blueprint))[..] {
+            [] => scenario.setup.stretched(AFTER_FAULT, PROMPT).min(AFTER_FAULT_MAX),
+            designs => timing::after_fault(designs).max(AFTER_FAULT),
+        };
+        Ok(FaultTimes { at, quiet, reaction: reaction.next_multiple_of(SECOND) })
     }
 
     /// The text of the run with a fault, or without one. Two designs side by side both get it.
-    /// The run lasts until they have had time to react, after a further `wait`.
-    pub(super) fn with_fault(
-        &self,
-        lane: usize,
-        fault: Option<&Action>,
-        wait: Time,
-    ) -> Result<String, String> {
-        let (scenario, at) = (read(&self.text)?, self.fault_time()?);
+    /// The run lasts until they have had time to react.
+    pub(super) fn with_fault(&self, lane: usize, fault: Option<&Action>) -> Result<String, String> {
+        let (scenario, FaultTimes { at, quiet, reaction }) =
+            (read(&self.text)?, self.fault_times()?);
         let is_shared = scenario.lanes().all(|it| it.entry.is_composed());
         let scripts = scenario.lanes().enumerate().map(|(other, scenario)| {
             let mut script = scenario.setup.script.clone();
@@ -195,11 +252,7 @@ impl Study {
             }
             script
         });
-        let after = match &Vec::from_iter(scenario.lanes().filter_map(blueprint))[..] {
-            [] => scenario.setup.stretched(AFTER_FAULT, PROMPT).min(AFTER_FAULT_MAX),
-            designs => timing::after_fault(designs).max(AFTER_FAULT),
-        };
-        let until = scenario.until.max(at + wait + after).min(MAX_TIME);
+        let until = MAX_TIME.min(quiet + reaction);
         Ok(rewritten(&scenario, &Vec::from_iter(scripts), until))
     }
 }
@@ -212,77 +265,6 @@ pub(super) fn read(text: &str) -> Result<FullScenario, String> {
 /// The design of a run, if it is one.
 pub fn blueprint(lane: &Scenario) -> Option<Blueprint> {
     lane.entry.is_composed().then(|| Blueprint::of(&lane.setup).ok())?
-}
-
-/// Returns the text without what is about one particular run, and with the goals that a question needs.
-fn with_only_goals(
-    scenario: &FullScenario,
-    question: Question,
-    notes: &mut Vec<String>,
-) -> Result<Document, String> {
-    let lanes = scenario.lanes().map(|lane| expects_of(lane, question, notes));
-    let lanes = lanes.collect::<Result<Vec<_>, _>>()?;
-    let is_kept = |line: &&String| {
-        let lexed = lex(line);
-        let first = lexed.tokens.iter().find(|token| !LANES.contains(&&*token.text));
-        !first.is_some_and(|it| {
-            ["say", "show", "hide", "poster", "expect", "until"].contains(&&*it.text)
-        })
-    };
-    let mut lines: Vec<String> =
-        scenario.document.lines().iter().filter(is_kept).cloned().collect();
-    lines.dedup_by(|line, before| line.is_empty() && before.is_empty());
-    for (lane, expects) in lanes.iter().enumerate() {
-        for expect in expects {
-            match lanes.iter().all(|other| other.contains(expect)) {
-                true => lines.extend((lane == 0).then(|| format!("expect {expect}"))),
-                false => lines.push(format!("{} expect {expect}", LANES[lane])),
-            }
-        }
-    }
-    lines.push(format!("until {}", Span(scenario.until)));
-    Ok(Document::parse(&lines.join("\n")))
-}
-
-/// The goals of a run as they follow `expect`, and the violations that it expects.
-fn expects_of(
-    lane: &Scenario,
-    question: Question,
-    notes: &mut Vec<String>,
-) -> Result<Vec<String>, String> {
-    let mut goals = Goal::all(lane);
-    let violated = lane.expects.iter().filter(|it| matches!(it.what, Expectation::Violated(_)));
-    let violated: Vec<String> = violated.map(|it| it.text.clone()).collect();
-    if goals.len() + violated.len() < lane.expects.len() {
-        notes.push("Only the goals count, and the script's other checks are left out.".to_string());
-    }
-
-    let has_latency = goals.iter().any(|goal| matches!(goal, Goal::Load(_)));
-    let (added, missing) = match question {
-        Question::SingleFaults if !takes_load(lane) && !goals.is_empty() => (Vec::new(), ""),
-        _ if !takes_load(lane) => return Err(without_load(lane, question)),
-        _ if goals.iter().any(Goal::bounds_errors) => (Vec::new(), ""),
-        Question::SingleFaults => (vec![Goal::RECOVERY], "errors"),
-        Question::BreakingPoint if has_latency => (vec![Goal::ERRORS], "errors"),
-        Question::BreakingPoint => (vec![Goal::LATENCY, Goal::ERRORS], "latency or errors"),
-    };
-    if !added.is_empty() {
-        let words = Vec::from_iter(added.iter().map(Goal::words)).join(", and ");
-        notes.push(format!("The text has no goal about {missing}, so it gets this: {words}."));
-    }
-    goals.extend(added);
-    Ok(goals.iter().map(Goal::expect).chain(violated).collect())
-}
-
-fn without_load(lane: &Scenario, question: Question) -> String {
-    let has_clients = lane.entry.info.clients.max > 0 && !lane.entry.service.ops.is_empty();
-    String::from(match question {
-        _ if has_clients => "this run takes no load; add `clients=1` to the protocol's line",
-        Question::BreakingPoint => "a breaking point is a rate, and this run takes no load",
-        Question::SingleFaults => {
-            "this run takes no load and has no goal; name a property with `expect always`"
-        }
-    })
 }
 
 /// Explains why every crash causes errors, if the clients of a run ask only once.
@@ -402,6 +384,31 @@ fn loads(lane: &Scenario) -> impl Iterator<Item = (Time, Load)> {
 /// The time and the rate of the first load that is not off.
 fn first_load(lane: &Scenario) -> Option<(Time, u32)> {
     loads(lane).map(|(at, load)| (at, load.rate)).find(|(_, rate)| *rate > 0)
+}
+
+/// The length of the ramp that fills the caches of the runs, if they have any.
+fn warm_up(scenario: &Scenario, rate: u32) -> Option<Time> {
+    let designs = Vec::from_iter(scenario.lanes().filter_map(blueprint));
+    let keys = scenario.lanes().flat_map(loads).find_map(|(_, load)| load.keys);
+    timing::warm_up(&designs, rate, keys.unwrap_or(USUAL_KEYS))
+}
+
+/// The time at which an action has made all its changes.
+fn end_of(Scheduled { moment, action, .. }: &Scheduled) -> Time {
+    match action {
+        Action::Load(Load { ramp, hold, .. }) => {
+            let ramp = ramp.unwrap_or(0);
+            moment.at + ramp + hold.map_or(0, |hold| hold + ramp)
+        }
+        Action::Pause { length: Some(length), .. } => moment.at + length,
+        Action::Rule(rule) => rule.until.max(moment.at),
+        _ => moment.at,
+    }
+}
+
+/// The latest time that a goal of any run names.
+fn last_named(scenario: &Scenario) -> Time {
+    goal::last_named(&Vec::from_iter(scenario.lanes().flat_map(Goal::all)))
 }
 
 /// The time from which every run has a load.

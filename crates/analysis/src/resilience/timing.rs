@@ -1,8 +1,9 @@
 //! How long the runs of a question last. Slow parts and long queues hide an overload or a fault for a
 //! while, so the lengths follow from the design.
 
-use interleave_design::{Blueprint, Details, Kind, Part};
+use interleave_design::{Blueprint, CacheRules, Details, Kind, Part};
 use interleave_model::types::{SECOND, Time};
+use interleave_scenario::limits::MAX_EVENTS;
 
 /// The requests of a steady load, as far as its length allows.
 const REQUESTS: u64 = 20_000;
@@ -20,6 +21,41 @@ const WARM_UP: (Time, Time) = (3 * SECOND, 30 * SECOND);
 pub const AFTER_FAULT: Time = 5 * SECOND;
 /// The time for a timeout and a last second, after a design has reacted to a fault.
 const SETTLING: Time = 3 * SECOND;
+/// The least time from the beginning of the load to a fault.
+pub const BEFORE_FAULT: Time = 5 * SECOND;
+/// The events of a long run, unless it needs more to outlast what is slow in its design.
+pub const USUAL_EVENTS: u64 = 1_500_000;
+/// The most events that are planned for a run.
+pub const MOST_EVENTS: u64 = MAX_EVENTS / 10 * 9;
+/// The rounds in which autoscaling reaches the size that it keeps.
+const SCALING_ROUNDS: u64 = 3;
+
+/// Something that shows its effect only after a while.
+pub struct Delay {
+    pub time: Time,
+    /// `the time to live of Cache`.
+    pub words: String,
+}
+
+/// The times to live, the delays of autoscaling, and the times in which a small overload fills a queue.
+pub fn delays(design: &Blueprint) -> Vec<Delay> {
+    let mut delays = Vec::new();
+    for (index, part) in design.parts.iter().enumerate() {
+        let mut add =
+            |time, what| delays.push(Delay { time, words: format!("{what} {}", part.name) });
+        if let Details::Cache(CacheRules { ttl: Some(ttl), .. }) = part.details {
+            add(ttl, "the time to live of");
+        }
+        if let Some(rules) = part.scaling().filter(|it| it.least < part.copies) {
+            add(
+                SCALING_ROUNDS * (rules.every + rules.startup) + rules.cooldown,
+                "the autoscaling of",
+            );
+        }
+        add((FILLING * emptying(design, index)).min(STEADY_MAX), "the growth of the queue of");
+    }
+    delays
+}
 
 /// The length of a steady load.
 pub fn steady(designs: &[Blueprint], rate: u32) -> Time {

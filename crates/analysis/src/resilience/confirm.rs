@@ -1,0 +1,250 @@
+//! Turns an estimate of the breaking point into a rate that is sustained.
+//!
+//! The first seed searches both ways from the estimate. Each further seed starts at the rate that has
+//! held so far, and can only lower it. The answer keeps some distance from the last such rate, because
+//! the next seed may be worse than all of these.
+
+use super::cause::Usage;
+use super::limit::{Limit, Measured};
+use super::search::{FIRST_RATE, Search};
+use super::study::{BURST, Study};
+use super::sustained::{self, Sustained};
+use super::trial::{Progress, Trial};
+use super::words::{show_rate, show_share, show_time};
+use interleave_sim::load::MAX_RATE;
+
+/// The least and the most seeds. Runs with few events are cheap, and vary more.
+const SEEDS: (u64, u64) = (3, 8);
+/// The events of all seeds at one rate, if there are more seeds than the least.
+const SEEDS_EVENTS: u64 = 2_000_000;
+/// The per cent by which the burst of the second seed exceeds the rate.
+const BURST_PERCENT: u32 = 25;
+/// The per cent by which the answer stays below the highest rate that all seeds have kept.
+const HEADROOM: u32 = 3;
+/// The least margin of an answer, in per cent.
+const MARGIN: u32 = 5;
+
+/// The long runs for one run of a study.
+pub struct Confirmation<'a> {
+    study: &'a Study,
+    lane: usize,
+    /// The goals that do not count, as they follow `expect`.
+    ignored: &'a [String],
+    /// A rate that the answer lies exactly on one side of.
+    required: Option<u32>,
+    report: &'a dyn Fn(Progress),
+    limit: Limit,
+    /// The lowest run that has broken a goal.
+    lowest: Option<Sustained>,
+    /// The latest run with the text's own seed that has kept them.
+    own: Option<Sustained>,
+    has_burst: bool,
+}
+
+impl<'a> Confirmation<'a> {
+    pub fn new(
+        (study, lane): (&'a Study, usize),
+        ignored: &'a [String],
+        required: Option<u32>,
+        report: &'a dyn Fn(Progress),
+    ) -> Confirmation<'a> {
+        let (limit, lowest, own) = (Limit::default(), None, None);
+        Confirmation {
+            study,
+            lane,
+            ignored,
+            required,
+            report,
+            limit,
+            lowest,
+            own,
+            has_burst: false,
+        }
+    }
+
+    /// Returns the limit that is sustained near an estimate.
+    pub async fn of(mut self, estimate: &Limit) -> Result<Limit, String> {
+        let first = estimate.holds.iter().chain(&estimate.breaks).next().map_or(1, |it| it.rate);
+        let most = if estimate.breaks.is_some() { self.study.most()? } else { first };
+        let seeds = self.search(first, most).await?;
+
+        let own = self.own.take().filter(|_| seeds > 0);
+        if let Some(Sustained { trial, tried, .. }) = &own {
+            self.limit.hold(trial, tried.clone());
+        }
+        match self.lowest.take() {
+            Some(mut lowest) => {
+                let doing = format!("Completing the run at {}.", show_rate(lowest.tried.rate));
+                lowest.complete(&self.progress(doing)).await;
+                self.limit.explain(&lowest.trial, lowest.tried.clone());
+                // A run as written may be short. Near the limit, chance then decides what is busiest.
+                if lowest.trial.steady_from.is_none() && self.limit.cause.is_some() {
+                    self.limit.cause = estimate.cause.clone().or(self.limit.cause.take());
+                }
+                self.limit.remarks.extend(lowest.has_burst.then(|| {
+                    let rate = show_rate(lowest.tried.rate);
+                    format!("The run at {rate} has the burst, and is judged by what follows it.")
+                }));
+                self.limit.measured = Some(self.measured(own.as_ref().unwrap_or(&lowest), seeds));
+            }
+            None => {
+                self.limit.remarks.extend(own.iter().flat_map(without_break));
+                self.limit.measured = own.as_ref().map(|it| self.measured(it, seeds));
+            }
+        }
+        self.limit.runs += estimate.runs;
+        let below = estimate.breaks_below.iter().filter(|it| Some(**it) < self.limit.rate());
+        self.limit.breaks_below = below.copied().collect();
+        self.limit.tell_breaks_below();
+        if let Some(own) = own {
+            self.warn(own).await?;
+        }
+        Ok(self.limit)
+    }
+
+    /// Tries all seeds, and last the text's own at the rate of the answer. Returns their number, or 0
+    /// if no rate holds.
+    async fn search(&mut self, first: u32, most: u32) -> Result<u64, String> {
+        let Some(mut held) = self.highest(0, first, most).await? else { return Ok(0) };
+        let mut safe = self.with_headroom(held);
+        let events = self.own.as_ref().map_or(1, |it| it.trial.run.step_count().max(1));
+        let seeds = (SEEDS_EVENTS / events).clamp(SEEDS.0, SEEDS.1);
+        for nth in 1..seeds {
+            let Some(rate) = self.highest(nth, held, held).await? else { return Ok(0) };
+            if rate < held {
+                // A rate that recovers from a burst has its headroom.
+                let is_burst = self.has_burst && nth == 1;
+                safe = safe.min(if is_burst { rate } else { self.with_headroom(rate) });
+            }
+            held = rate;
+        }
+        let is_known = self.own.as_ref().is_some_and(|it| it.tried.rate == safe);
+        Ok(if is_known || self.highest(0, safe, safe).await?.is_some() { seeds } else { 0 })
+    }
+
+    /// The highest rate up to `most` at which the `nth` seed keeps the goals, searched from `first`.
+    async fn highest(&mut self, nth: u64, first: u32, most: u32) -> Result<Option<u32>, String> {
+        let (study, mut search) = (self.study.with_seed(nth)?, Search::new(most));
+        let (mut next, mut held) = (Some(first), None);
+        while let Some(rate) = next {
+            let burst = (rate + (rate * BURST_PERCENT).div_ceil(100)).min(MAX_RATE);
+            let burst = Some(burst).filter(|it| nth == 1 && *it > rate);
+            let trial = Trial::new(study.at_rate(rate, burst)?, self.lane, self.ignored)?;
+            let has_burst = burst.is_some() && trial.steady_from.is_some();
+            let doing =
+                format!("Confirming {} with seed {}.", show_rate(rate), trial.scenario.setup.seed);
+            let run = Sustained::play(trial, rate, has_burst, &self.progress(doing)).await;
+            self.limit.runs += 1;
+            self.has_burst |= has_burst;
+            if let Some(why) =
+                run.trial.stopped.filter(|_| run.trial.run.now() < run.trial.scenario.until)
+            {
+                let error = format!("the run at {} was ended early: {why}", show_rate(rate));
+                return held.map(Some).ok_or(error);
+            }
+
+            next = search.next(rate, run.holds(), Some(rate));
+            next = next.or(self.required.filter(|it| search.is_open(*it)));
+            if run.holds() {
+                held = Some(rate);
+                self.own = if nth == 0 { Some(run) } else { self.own.take() };
+                continue;
+            }
+            let is_hopeless = is_hopeless(&run);
+            self.lowest = Some(run);
+            if is_hopeless {
+                return Ok(None);
+            }
+        }
+        Ok(held)
+    }
+
+    /// A round rate a little below one that has held, unless none has broken. A required one stays.
+    fn with_headroom(&self, rate: u32) -> u32 {
+        if self.lowest.is_none() {
+            return rate;
+        }
+        let lower = rate - (rate * HEADROOM + 50) / 100;
+        let round = if lower >= 500 { lower / 10 * 10 } else { lower };
+        round.max(self.required.filter(|it| *it <= rate).unwrap_or(0))
+    }
+
+    /// Says how the limit was measured. `run` is the one that holds, if one does.
+    fn measured(&self, run: &Sustained, seeds: u64) -> Measured {
+        let (length_us, burst) = (run.trial.scenario.until, self.has_burst && run.holds());
+        let length = show_time(length_us);
+        if !run.holds() {
+            let words = format!("This was measured in a run of {length}.");
+            return Measured { seeds: 0, length_us, burst, margin_percent: 0, words };
+        }
+        let rate = run.tried.rate;
+        let gap =
+            self.limit.breaks.as_ref().map_or(0, |it| ((it.rate - rate) * 100).div_ceil(rate));
+        let margin_percent = gap.max(MARGIN);
+        let how = match run.trial.steady_from {
+            None => ", as written".to_string(),
+            Some(_) if burst => format!(", one of them after {}", burst_words()),
+            Some(_) => String::new(),
+        };
+        let words = format!(
+            "Confirmed with {seeds} seeds in runs of about {length}{how}. The margin is {margin_percent} %."
+        );
+        Measured { seeds, length_us, burst, margin_percent, words }
+    }
+
+    /// Says what the runs could not outlast, and whether a larger burst ends in a collapse.
+    async fn warn(&mut self, own: Sustained) -> Result<(), String> {
+        let Sustained { tried, too_slow, trial, .. } = own;
+        drop(trial);
+        if !too_slow.is_empty() {
+            self.limit.remarks.push(format!(
+                "At this rate, the limit on events ends a run before {}. The rate may not last.",
+                too_slow.join(" and ")
+            ));
+        }
+        let burst = MAX_RATE.min(2 * tried.rate);
+        if !self.has_burst || burst == tried.rate {
+            return Ok(());
+        }
+        let trial =
+            Trial::new(self.study.at_rate(tried.rate, Some(burst))?, self.lane, self.ignored)?;
+        let (burst, length) = (show_rate(burst), show_time(BURST));
+        let report = self.progress(format!("Trying a burst of {burst}."));
+        self.limit.runs += 1;
+        if let Some((errors, after)) = sustained::collapse(trial, &report).await {
+            self.limit.remarks.push(format!(
+                "This rate does not recover from a burst of {burst} for {length}: {} later, {} of the \
+                 requests still fail. Shorter queues or fewer retries keep servers from working for \
+                 callers that have given up.",
+                show_time(after),
+                show_share(errors)
+            ));
+        }
+        Ok(())
+    }
+
+    fn progress(&self, doing: String) -> impl Fn(u32) + use<'a> {
+        let report = self.report;
+        move |percent| report(Progress { doing: doing.clone(), known: String::new(), percent })
+    }
+}
+
+fn burst_words() -> String {
+    format!("a burst of {BURST_PERCENT} % more for {}", show_time(BURST))
+}
+
+/// Returns true if a run breaks a goal that a lower rate would keep at most by chance.
+fn is_hopeless(Sustained { trial, tried, .. }: &Sustained) -> bool {
+    let usage = Usage::of(trial);
+    let mut broken = tried.goals.iter().filter(|it| it.is_broken());
+    usage.is_idle() && tried.rate <= FIRST_RATE
+        || broken.all(|it| it.not_guaranteed.is_some()) && !usage.is_saturated()
+}
+
+/// The remarks on a run that holds when no rate breaks: why no higher one was tried, and how busy it is.
+fn without_break(own: &Sustained) -> Vec<String> {
+    let is_capped = own.tried.rate < MAX_RATE;
+    let why = is_capped
+        .then(|| "A run at a higher rate would exceed a limit of the simulation.".to_string());
+    why.into_iter().chain(Usage::of(&own.trial).busiest()).collect()
+}
