@@ -47,6 +47,14 @@ pub fn setup_of(entry: &'static Entry, lines: &str) -> Setup {
     parsed.scenario.unwrap_or_else(|| panic!("{}\n{text}", parsed.diagnostics[0])).setup
 }
 
+/// Returns the lines of a seed's design with usual settings. A calm one answers every request of a
+/// light load.
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub fn design_lines(entry: &'static Entry, seed: u64, is_calm: bool) -> String {
+    Generator::new(entry, seed).design_text(if is_calm { Range::Calm } else { Range::Usual })
+}
+
 impl Generator {
     /// Draws a design, or leaves that to the protocol's story. Returns the parameters with its nodes.
     pub fn design(&mut self, params: Params, range: Range) -> Params {
