@@ -4,6 +4,8 @@
 // Both get the same settings:
 //
 // - Two rounds of `-Oz`. The second removes what the first has made unnecessary.
+// - The first KiB of memory counts as unused, so that additions become offsets of loads. It is the far end of the stack.
+// - The main program gets its control flow rebuilt first. That saves half a per cent, and takes too long for all parts.
 // - No inlining of large functions, and no `local-cse`. Both save bytes, but the result compresses worse.
 // - Functions in the order of their names. Instances of a generic function compress better next to each other.
 
@@ -17,6 +19,8 @@ import { promisify } from 'node:util';
 const OLDEST = 121;
 const INLINE_MAX = 20;
 const SKIPPED_PASS = 'local-cse';
+const MAIN = 'interleave_bg.wasm';
+const FIRST_PASSES = ['flatten', 'rereloop'];
 const LAST_PASSES = ['reorder-functions-by-name', 'strip-producers'];
 
 const folder = process.argv[2];
@@ -35,6 +39,7 @@ function nativeVersion() {
  */
 async function optimizeNatively(files) {
   const options = [
+    '--low-memory-unused',
     '-Oz',
     '-Oz',
     `--one-caller-inline-max-function-size=${INLINE_MAX}`,
@@ -45,7 +50,10 @@ async function optimizeNatively(files) {
   const sizes = new Map(files.map((file) => [file, statSync(file).size]));
   const waiting = files.toSorted((one, other) => Number(sizes.get(other)) - Number(sizes.get(one))).values();
   const work = async () => {
-    for (const file of waiting) await promisify(execFile)('wasm-opt', [...options, file, '-o', file], { env });
+    for (const file of waiting) {
+      const first = file.endsWith(MAIN) ? FIRST_PASSES.map((pass) => `--${pass}`) : [];
+      await promisify(execFile)('wasm-opt', [...first, ...options, file, '-o', file], { env });
+    }
   };
   await Promise.all(Array.from({ length: availableParallelism() }, work));
 }
@@ -58,10 +66,12 @@ async function optimizeInNode(files) {
   const { default: binaryen } = await import('binaryen');
   binaryen.setOptimizeLevel(2);
   binaryen.setShrinkLevel(2);
+  binaryen.setLowMemoryUnused(true);
   binaryen.setOneCallerInlineMaxSize(INLINE_MAX);
   binaryen.addPassToSkip(SKIPPED_PASS);
   for (const file of files) {
     const module = binaryen.readBinary(readFileSync(file));
+    if (file.endsWith(MAIN)) module.runPasses(FIRST_PASSES);
     module.optimize();
     module.optimize();
     module.runPasses(LAST_PASSES);
