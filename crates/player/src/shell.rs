@@ -302,7 +302,11 @@ impl Shell {
             None if is_new => {}
             None => return,
         }
+        let before = self.layouts.0.clone();
         self.lay_out();
+        if !is_new {
+            self.layouts.0.iter_mut().zip(&before).for_each(|(now, before)| now.keep_sides(before));
+        }
     }
 
     /// Lays out the stage.

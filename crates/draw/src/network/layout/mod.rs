@@ -178,6 +178,45 @@ impl Layout {
         }
         Layout(Rc::new(places))
     }
+
+    /// If its nodes stand on other sides of each other than `before`, takes their earlier places instead,
+    /// squeezed into its own area. Otherwise a notice at the foot could turn the picture round.
+    #[doc(hidden)]
+    pub fn keep_sides(&mut self, before: &Layout) {
+        let Some(now) = Rc::get_mut(&mut self.0) else { return };
+        let is_free = |it: &Places| {
+            it.grouping.is_none()
+                && it.rows.is_none()
+                && it.columns.is_none()
+                && it.middle.is_none()
+        };
+        let is_alike = now.names == before.names && now.area.width == before.area.width;
+        let Some(cards) = before.cards.filter(|_| is_alike && is_free(now) && is_free(before))
+        else {
+            return;
+        };
+        let pairs = || (0..before.nodes.len()).flat_map(|a| (0..a).map(move |b| (a, b)));
+        let has_turned = pairs().any(|(a, b)| {
+            let [old, new] = [&before.nodes, &now.nodes].map(|it| it[a].moved(-it[b].x, -it[b].y));
+            old.x * new.x + old.y * new.y <= 0.0
+        });
+        if !has_turned || now.cards.is_none() {
+            return;
+        }
+
+        let squeeze = now.area.height / before.area.height;
+        let squeezed = |node: NodeId| {
+            let (at, Area { width, height, .. }) = (before.at(node), before.rect(node));
+            let y = now.area.at.y + (at.y - before.area.at.y) * squeeze;
+            Area::around(now.area.nearest(Point::new(at.x, y), height / 2.0), width, height)
+        };
+        let rects = Vec::from_iter(before.names.all().map(squeezed));
+        if pairs().all(|(a, b)| !rects[a].meets(rects[b])) {
+            now.nodes = rects.iter().map(|rect| rect.middle()).collect();
+            now.set_cards(cards);
+            now.bends = now.detours();
+        }
+    }
 }
 
 /// The division of a stage.
