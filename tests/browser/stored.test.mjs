@@ -198,8 +198,8 @@ test('the grading page takes the stored course and its exported page, and writes
     await page.setInputFiles('#hand-ins-files', file('course/class.csv'));
     await sees(app, '#grading-status', '3.0 of 6');
     const [table] = await Promise.all([page.waitForEvent('download'), button(app, 'Download the CSV').click()]);
-    // An engine of the course was corrected since then. That adds a remark, and changes no mark.
-    const revised = 'the link is from an older revision of Your own design: 3, graded with 4; ';
+    // Engines of the course were corrected since then. That adds remarks, and changes no mark.
+    const revised = /the link is from an older revision of [^:]+: \d+, graded with \d+; /g;
     assert.equal(readFileSync(await table.path(), 'utf8').replace(revised, ''), stored('course/grades.csv').replaceAll('course/', ''));
   }
 });

@@ -18,6 +18,8 @@ pub mod murmur;
 pub mod numbered;
 #[doc(hidden)]
 pub mod outlook;
+#[doc(hidden)]
+pub mod pacing;
 pub mod payments;
 #[doc(hidden)]
 pub mod phrases;

@@ -51,3 +51,26 @@ pub fn unless_passing(count: u64, (rate, time): (u32, Time), limit: &str) -> Opt
     let is_exceeded = u64::from(rate).saturating_mul(time) > count * SECOND;
     is_exceeded.then(|| format!("under load, {limit}; that can be too few for {rate} a second"))
 }
+
+/// Warns that `what` a server sends is repeated after a fixed time, if its answer takes as long.
+#[doc(hidden)]
+pub fn unless_faster(again: Time, needed: Time, what: &str) -> Option<String> {
+    (again <= needed).then(|| {
+        let (again, needed) = (Span(again), Span(needed));
+        format!(
+            "servers repeat their {what} after {again}, but the answers can take {needed} on this \
+             network."
+        )
+    })
+}
+
+/// Warns if the parameter `name` leaves a queue no [`ROOM_FOR_BURSTS`].
+#[doc(hidden)]
+pub fn unless_roomy(name: &str, length: u64) -> Option<String> {
+    (length < ROOM_FOR_BURSTS).then(|| {
+        format!(
+            "`{name}` ({length}) is below {ROOM_FOR_BURSTS}, so a burst of requests can fill it \
+             even under a light load."
+        )
+    })
+}

@@ -15,7 +15,7 @@ use interleave_sim::roles::FormerRole;
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::run::{Kind, Run};
 use interleave_sim::session::{ClientRules, LinkConditions, Session, Setup, Watch};
-use interleave_sim::{Demand, Need};
+use interleave_sim::{Demand, Exceptions, Need};
 
 use crate::family::Family;
 use crate::workload::{CLIENT_TIMEOUT, WorkloadInfo};
@@ -51,6 +51,8 @@ pub struct Entry {
     pub has_service_time: bool,
     #[doc(hidden)]
     pub fuzzing: Fuzzing,
+    #[doc(hidden)]
+    pub exceptions: Exceptions,
     /// What reads its parts, if it is composed of parts.
     #[doc(hidden)]
     pub composer: Option<Composer>,
@@ -145,6 +147,7 @@ impl Entry {
                 fresh_command: P::FRESH_COMMAND,
                 own_recovery_time: if P::IS_COMPOSED { Some(own_recovery_time::<P>) } else { None },
             },
+            exceptions: P::EXCEPTIONS,
             composer: if P::IS_COMPOSED { Some(Composer::NEW) } else { None },
             workload: None,
             node_name: node_name::<P>,
@@ -253,6 +256,23 @@ impl Entry {
             shares_clients
                 .then(|| format!("under load, users queue for {clients} with one call at a time"))
         })
+    }
+
+    /// Returns the [bottleneck](Entry::bottleneck) of a run, or else its caution.
+    #[doc(hidden)]
+    pub fn limit(&self, setup: &Setup) -> Option<String> {
+        self.bottleneck(setup).or_else(|| self.caution(setup))
+    }
+
+    /// Says which setting makes a run repeat, refuse or suspect without a fault, unless a warning
+    /// does. For a protocol that takes load, that matters only under a load.
+    fn caution(&self, setup: &Setup) -> Option<String> {
+        let mut demands = Demand::all(setup, false);
+        if !self.takes_load(NodeNames { servers: setup.params.servers, clients: 1 }) {
+            demands.push(Demand::even(0, setup.slowest_link(setup.network)));
+        }
+        demands.retain(|it| self.warnings(&setup.params, it.network.round_trip()).is_empty());
+        demands.into_iter().find_map(|demand| (self.exceptions.caution)(&setup.params, demand))
     }
 
     /// Every picture that a scenario can put on the stage, with those of a load if it can take one.

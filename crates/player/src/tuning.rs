@@ -100,7 +100,7 @@ impl Player {
         let (run, lanes) = (self.session(), &self.source().lanes);
         let told = lanes.iter().enumerate().filter_map(|(place, lane)| {
             let run = if place == self.lane() { run } else { run.beside()? };
-            let limit = catalog::find(run.info().id)?.bottleneck(run.setup())?;
+            let limit = catalog::find(run.info().id)?.limit(run.setup())?;
             Some(if lanes.len() > 1 { format!("{}: {limit}", lane.name) } else { limit })
         });
         told.collect()

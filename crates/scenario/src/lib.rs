@@ -25,6 +25,8 @@ pub use editing::{complete, regions, revise};
 
 mod running;
 #[doc(hidden)]
+pub use running::collapse;
+#[doc(hidden)]
 pub use running::idle;
 pub use running::{fact, run, trace};
 
@@ -45,12 +47,12 @@ pub use syntax::unsupported::Unsupported;
 use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
 use interleave_catalog::Entry;
 use interleave_catalog::revisions::changes_no_run;
-use interleave_model::types::{NodeNames, Time};
+use interleave_model::types::{NodeNames, SECOND, Time};
 use interleave_sandbox::programs;
-use interleave_sim::action::Action;
+use interleave_sim::action::{Action, Target};
 use interleave_sim::full_verdict::is_promised;
 use interleave_sim::info::{ParamValue, Params, StagePart};
-use interleave_sim::load::LOAD_REVISION;
+use interleave_sim::load::{LOAD_REVISION, USUAL_SIZE};
 use interleave_sim::pair::Pair;
 use interleave_sim::session::{LinkConditions, NamedProgram, Session, Setup, Watch};
 
@@ -203,7 +205,7 @@ impl Scenario {
     /// The same, with the line of each setting without effect that is in this text.
     fn warnings_in(&self, text: &Document) -> Vec<String> {
         let mut warnings = self.setting_warnings_in(text);
-        warnings.extend(self.titled(&|lane| Vec::from_iter(lane.entry.bottleneck(&lane.setup))));
+        warnings.extend(self.titled(&|lane| Vec::from_iter(lane.entry.limit(&lane.setup))));
         warnings
     }
 
@@ -253,15 +255,37 @@ impl Scenario {
     /// Describes the settings of this run alone that cannot work on a network.
     #[doc(hidden)]
     pub fn warnings_on(&self, network: LinkConditions) -> Vec<String> {
-        let (Setup { params, clients, .. }, round_trip) =
-            (&self.setup, self.setup.slowest_link(network).round_trip());
+        let Setup { params, clients, script, .. } = &self.setup;
+        let round_trip = self.setup.slowest_link(network).round_trip() + 2 * self.message_cost();
         let mut warnings = self.entry.warnings(params, round_trip);
         if params.clients > 0 {
             let timeout = ("clients timeout", clients.timeout);
             let consequence = "clients time out before an answer arrives";
-            warnings.extend(unless_longer(timeout, (ROUND_TRIP, round_trip), consequence));
+            // The users of a load wait for their patience.
+            let asks = script.iter().any(|line| matches!(line.action, Action::Request { .. }));
+            let needed = match self.entry.exceptions.round_trips {
+                trips @ 2.. if asks => ("the round trips of a request", trips * round_trip),
+                _ => (ROUND_TRIP, round_trip),
+            };
+            warnings.extend(unless_longer(timeout, needed, consequence));
         }
         warnings
+    }
+
+    /// The time that the initial limits of all links and all servers add to a message.
+    fn message_cost(&self) -> Time {
+        let initial = self.setup.script.iter().take_while(|line| line.moment.at == 0);
+        let (mut sending, mut serving) = (0, 0);
+        for line in initial {
+            match line.action {
+                Action::Bandwidth(None, rate) => {
+                    sending = (USUAL_SIZE * SECOND).checked_div(rate).unwrap_or(0)
+                }
+                Action::Serve(Target::All, inbox) => serving = inbox.time,
+                _ => {}
+            }
+        }
+        sending + serving
     }
 
     /// The combined revision of the protocols, as a link carries it.

@@ -31,6 +31,7 @@ mod machine;
 #[doc(hidden)]
 pub use description::curve::Curve;
 pub use description::demand::Demand;
+pub use description::exceptions::Exceptions;
 #[doc(hidden)]
 pub use description::idle_action::IdleAction;
 pub use description::need::Need;

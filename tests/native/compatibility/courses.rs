@@ -104,13 +104,13 @@ fn every_released_word_of_the_frame_is_translated() {
 
 #[test]
 fn grade_prints_the_released_table_of_a_course() {
-    /// An engine of the course was corrected since then. That adds a remark, and changes no mark.
-    const REVISED: &str =
-        "the link is from an older revision of Your own design: 3, graded with 4; ";
+    // Engines of the course were corrected since then. That adds remarks, and changes no mark.
+    let revised = r"the link is from an older revision of [^:]+: \d+, graded with \d+; ";
+    let revised = regex::Regex::new(revised).expect("a valid expression");
 
     for course in ["course/course.md", stored("course.link").trim()] {
         let table = printed(["grade", course, "course/class.csv"]);
-        assert_eq!(table.replace(REVISED, ""), stored("grades.csv"));
+        assert_eq!(revised.replace_all(&table, ""), stored("grades.csv"));
     }
 }
 

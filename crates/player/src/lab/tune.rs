@@ -194,11 +194,11 @@ mod tests {
 
     #[test]
     fn a_load_that_the_user_starts_brings_the_limit_of_its_own_run() {
-        let mut lab = Lab::of("interleave 1\nraft\nbeside raft batch=1\n", "");
+        let mut lab = Lab::of("interleave 1\nmulti_paxos\nbeside multi_paxos bundle=1\n", "");
         assert_eq!(lab.player.bottlenecks(), [""; 0]);
         lab.take("load 500/s");
         let limits = lab.player.bottlenecks();
-        assert!(matches!(&limits[..], [it] if it.starts_with("batch: 1: under")), "{limits:?}");
+        assert!(matches!(&limits[..], [it] if it.starts_with("bundle: 1: under")), "{limits:?}");
         lab.send(Command::SelectLane(1));
         assert_eq!(lab.player.bottlenecks(), limits);
     }

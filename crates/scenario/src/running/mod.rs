@@ -1,5 +1,7 @@
 //! Runs a scenario to its end, judges its expectations, and prints its trace.
 
+#[doc(hidden)]
+pub mod collapse;
 pub mod fact;
 #[doc(hidden)]
 pub mod idle;

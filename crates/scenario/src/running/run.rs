@@ -3,8 +3,8 @@
 use std::ops::Deref;
 
 use super::fact::{Judged, Scene};
-use super::idle;
 use super::trace::with_names;
+use super::{collapse, idle};
 use crate::limits::MAX_EVENTS;
 use crate::syntax::expect::{Expectation, Fact, HistoryFact, When};
 use crate::{Expect, FullScenario, Scenario};
@@ -82,13 +82,21 @@ pub struct FullReport {
     /// The lines of actions that had no effect, with the reasons: a refused command, or a message that
     /// was not in flight. A refusal whose note the scenario expects is not among them.
     pub idle_actions: Vec<(u32, String)>,
+    /// Why the run ends without getting back to work, if the real system would not either.
+    pub collapse: Option<String>,
 }
 
 impl FullReport {
     /// Returns the part that a [`Report`] holds.
     #[doc(hidden)]
     pub fn into_released(self) -> Report {
-        let FullReport { report, full_verdicts: _, empty_expectations: _, idle_actions: _ } = self;
+        let FullReport {
+            report,
+            full_verdicts: _,
+            empty_expectations: _,
+            idle_actions: _,
+            collapse: _,
+        } = self;
         report
     }
 }
@@ -263,7 +271,8 @@ impl Runner {
         });
         let empty_expectations = empty.collect();
         let idle_actions = idle::actions(&self.scenario, &*self.session);
-        FullReport { report, full_verdicts: verdicts, empty_expectations, idle_actions }
+        let collapse = collapse::warning(self.scenario.entry, &*self.session);
+        FullReport { report, full_verdicts: verdicts, empty_expectations, idle_actions, collapse }
     }
 
     fn has_answers(&self) -> bool {

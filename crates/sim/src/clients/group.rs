@@ -12,6 +12,7 @@ use crate::basics::digest::Digest;
 use crate::contract::linked::HistoryChecker;
 use crate::contract::protocol::{Answer, Complete, Phase, Request, TimerTag, Token};
 use crate::contract::session::{Call, ClientRules};
+use crate::description::load::MAX_PATIENCE;
 use interleave_check::turns::Work;
 use interleave_check::{Judgement, Limits};
 use interleave_model::spec::{Consistency, Service, workload};
@@ -63,6 +64,8 @@ pub struct Clients<S: Service> {
     callers: Vec<Rc<Caller<S>>>,
     names: NodeNames,
     rules: ClientRules,
+    /// The rules of the users' sessions.
+    user_rules: ClientRules,
     /// For each client, the server that has last answered one of its users. New users begin there.
     hints: Vec<Option<NodeId>>,
 }
@@ -71,16 +74,22 @@ impl<S: Service> Clients<S> {
     /// Creates clients without any calls.
     pub fn new(names: NodeNames, rules: ClientRules) -> Clients<S> {
         let hints = vec![None; names.clients as usize];
-        let mut clients = Clients { callers: Vec::new(), names, rules, hints };
+        let mut clients = Clients { callers: Vec::new(), names, rules, user_rules: rules, hints };
         clients.grow(names.clients as usize);
         clients
+    }
+
+    /// Lets users wait for their patience. If they cannot repeat a request, a timeout would only end it.
+    pub fn let_users_wait(&mut self) {
+        self.user_rules.timeout = MAX_PATIENCE;
     }
 
     fn grow(&mut self, count: usize) {
         let gap = u64::from(S::INFO.promise.info().transactions);
         while self.callers.len() < count {
             let id = NodeId(self.names.servers + self.callers.len() as u32);
-            let client = Client::new(id, self.names, self.rules, gap);
+            let rules = if self.names.is_user(id) { self.user_rules } else { self.rules };
+            let client = Client::new(id, self.names, rules, gap);
             let caller = Caller { client, ops: Chunks::new(), outs: Chunks::new(), token: None };
             self.callers.push(Rc::new(caller));
         }

@@ -283,10 +283,14 @@ impl<P: Protocol> Shell<P> {
             states.push(Rc::new(protocol.init(node)));
         }
         let rules = ClientRules { retry: setup.clients.retry && P::RETRIES, ..setup.clients };
+        let mut callers = Callers::new(names, rules);
+        if rules != setup.clients {
+            callers.clients.let_users_wait();
+        }
         Box::new(Shell {
             protocol,
             states,
-            callers: Callers::new(names, rules),
+            callers,
             packets: Chunks::new(),
             monitor: P::Monitor::default(),
         })

@@ -68,6 +68,7 @@ use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Arrangement, Board, Card, MessageView, NodeView, Panel, Remark};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
@@ -189,6 +190,7 @@ impl Protocol for EventLog {
         Need::above_one(Flaw::KeyIgnored.id(), Param::PARTITIONS.name),
         Need::one_of(Flaw::CommitFetched.id(), Param::COMMIT_FIRST.name, &["after"]),
     ];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -427,11 +429,6 @@ impl Protocol for EventLog {
         log_producer::bottleneck((rate, demand.round_trip(log.retry_us)))
     }
 
-    /// All keys may belong to one partition.
-    fn allows_calm(_params: &Params, demand: Demand) -> bool {
-        log_producer::bottleneck((demand.rate, demand.network.round_trip())).is_none()
-    }
-
     fn recovery_time(params: &Params) -> Time {
         let log = EventLog::new(params);
         let sending = log.retry_us + BUFFER_MAX as Time * 2 * PROMPT;
@@ -462,4 +459,10 @@ impl Protocol for EventLog {
             ),
         );
     }
+}
+
+/// Says why even a run without faults is not calm.
+fn caution(_params: &Params, demand: Demand) -> Option<String> {
+    // All keys may belong to one partition.
+    log_producer::bottleneck((demand.rate, demand.network.round_trip()))
 }

@@ -70,6 +70,7 @@ use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Arrangement, Board, Card, MessageView, NodeView, Panel};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
@@ -161,6 +162,7 @@ impl Protocol for InSyncReplicas {
         Need::on(Flaw::SequenceUnchecked.id(), Param::IDEMPOTENCE.name),
         Need::one_of(Param::IDEMPOTENCE.name, Param::ACKS.name, &["all"]),
     ];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -392,11 +394,15 @@ impl Protocol for InSyncReplicas {
     fn replaceable(_params: &Params) -> &'static [&'static str] {
         &["follower"]
     }
+}
 
-    /// A record can just miss a fetch, and then needs three round trips, more after it was overtaken.
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        let round_trip = demand.network.round_trip();
-        7 * round_trip < 2 * Param::RETRY.get(params)
-            && log_producer::bottleneck((demand.rate, 3 * round_trip)).is_none()
-    }
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    // A record can just miss a fetch, and then needs three round trips, more after it was overtaken.
+    let round_trip = demand.network.round_trip();
+    let retry = (Param::RETRY.name, Param::RETRY.get(params));
+    let waits = matches!(InSyncReplicas::new(params).acks, Acks::All);
+    let needed = ("three and a half round trips", 7 * round_trip / 2);
+    unless_longer(retry, needed, "a record that just misses a fetch is repeated")
+        .or_else(|| log_producer::bottleneck((demand.rate, 3 * round_trip)).filter(|_| waits))
 }

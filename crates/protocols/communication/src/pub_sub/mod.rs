@@ -63,11 +63,12 @@ use super::display::undelivered;
 use broker::Broker;
 use clients::{BUFFER_MAX, Client, Publisher, Subscriber};
 use info::{Flaw, Note, Param};
-use interleave_blocks::warnings::{ROOM_FOR_BURSTS, ROUND_TRIP, unless_longer, unless_passing};
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer, unless_passing, unless_roomy};
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Arrangement, Board, Card, MessageView, NodeView, Panel, Tone};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
@@ -214,6 +215,7 @@ impl Protocol for PubSub {
         Need::one_of(Flaw::RequeuedAtBack.id(), Param::SUBSCRIBER_QOS.name, &["1", "2"]),
         Need::one_of(Param::SUBSCRIBER_QOS.name, Param::QOS.name, &["1", "2"]),
     ];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -407,10 +409,6 @@ impl Protocol for PubSub {
         unless_passing(1, (demand.rate, trips * demand.round_trip(stall)), limit)
     }
 
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        demand.is_even || Param::QUEUE.get(params) >= ROOM_FOR_BURSTS
-    }
-
     /// An idle client learns from its next ping that its connection is gone. Then each message of
     /// level 2 needs four packets.
     fn recovery_time(params: &Params) -> Time {
@@ -438,4 +436,9 @@ impl Protocol for PubSub {
                 .then_some("at level 1, a message is sent until it is acknowledged"),
         );
     }
+}
+
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    unless_roomy(Param::QUEUE.name, Param::QUEUE.get(params)).filter(|_| !demand.is_even)
 }

@@ -47,11 +47,12 @@ use super::display::undelivered;
 use consumer::Consumer;
 use info::{Flaw, Note, Param};
 use interleave_blocks::phrases::counted;
-use interleave_blocks::warnings::{ROOM_FOR_BURSTS, unless_longer, unless_passing};
+use interleave_blocks::warnings::{ROOM_FOR_BURSTS, unless_longer, unless_passing, unless_roomy};
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Arrangement, Board, Card, MessageView, NodeView, Panel};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
@@ -170,13 +171,17 @@ impl Protocol for WorkQueue {
     const ALARMS: &'static [&'static str] =
         &[Note::AlreadyStored.id(), Note::VisibleAgain.id(), Note::RequestExpired.id()];
     const SENT_ONCE: &'static [&'static str] = &["Send"];
+    const IGNORES_KEYS: bool = true;
     const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     const NEEDS: &'static [Need] = &[
         Need::one_of(Flaw::DeletedOnFailure.id(), Param::ACK_AFTER_WORK.name, &["after"]),
         Need::one_of(Param::VISIBILITY.name, Param::ACK_AFTER_WORK.name, &["after"]),
         Need::one_of(Param::MAX_RECEIVES.name, Param::ACK_AFTER_WORK.name, &["after"]),
     ];
-    const IGNORES_KEYS: bool = true;
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution).beyond_repair(
+        "without dead letters, a poison job stays in the queue for ever. \
+         `max_receives` moves it aside",
+    );
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -403,4 +408,9 @@ impl Protocol for WorkQueue {
                 .then_some("with `ack=after`, a job comes back if it is not deleted in time"),
         );
     }
+}
+
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    unless_roomy(Param::CAPACITY.name, Param::CAPACITY.get(params)).filter(|_| !demand.is_even)
 }

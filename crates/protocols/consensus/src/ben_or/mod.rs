@@ -72,6 +72,7 @@ use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
 use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel};
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
@@ -122,6 +123,9 @@ impl Protocol for BenOr {
     const SENT_ONCE: &'static [&'static str] = &["Report", "Proposal"];
     const NEEDS: &'static [Need] =
         &[Need::one_of(Param::PATIENCE.name, Param::SCHEDULER.name, &["search"])];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.beyond_repair(
+        "without coins, or while the reader holds the messages, no decision is promised",
+    );
     type State = State;
     type Msg = Wire<Body>;
     type Service = Nothing;

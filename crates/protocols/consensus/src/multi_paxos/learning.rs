@@ -6,6 +6,7 @@ use super::info::Note;
 use super::ledger::{Proposal, Slot};
 use super::state::State;
 use super::{Chosen, Heartbeat, Learn, Msg, MultiPaxos};
+use interleave_blocks::pacing::FEW;
 use interleave_blocks::sessions::Command;
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::Cx;
@@ -42,11 +43,30 @@ impl MultiPaxos {
         }
         self.on_leader(state, from, cx);
         self.learn_up_to(state, chosen, cx);
-        if state.chosen < chosen {
-            let first = state.chosen + 1;
-            cx.report(Note::CatchingUp, || [from.into(), first.into(), chosen.into()]);
-            cx.send(from, Msg::Learn(Learn { first }));
+        if state.chosen < chosen && self.fetch(state, from, chosen, cx) {
+            cx.report(Note::CatchingUp, || [from.into(), (state.chosen + 1).into(), chosen.into()]);
         }
+    }
+
+    /// Asks for the next slots up to `chosen`, and returns true. A learner that is far behind does not ask
+    /// again while a batch may be on its way.
+    fn fetch(
+        &self,
+        state: &mut State,
+        from: NodeId,
+        chosen: Slot,
+        cx: &mut Cx<'_, MultiPaxos>,
+    ) -> bool {
+        let first = state.chosen + 1;
+        if chosen >= first + FEW {
+            let now = cx.monotonic();
+            if state.fetching.is_some_and(|(asked, again_at)| asked == first && now < again_at) {
+                return false;
+            }
+            state.fetching = Some((first, now + self.election.1));
+        }
+        cx.send(from, Msg::Learn(Learn { first }));
+        true
     }
 
     /// Learns that every slot up to `chosen` is chosen. In its ballot, the leader has proposed only
@@ -107,7 +127,7 @@ impl MultiPaxos {
         }
         cx.report(Note::CaughtUp, || [(before + 1).into(), now.into()]);
         if now < reply.chosen {
-            cx.send(from, Msg::Learn(Learn { first: now + 1 }));
+            self.fetch(state, from, reply.chosen, cx);
         }
         if state.is_leader() {
             let learned = &state.learned;

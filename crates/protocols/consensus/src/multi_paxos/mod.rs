@@ -46,9 +46,11 @@
 //!   from no leader for a random time begins phase 1; the higher ballot wins.
 //! - A server that learns of a higher ballot from any message promises it. This is safe, and makes the
 //!   server's own next ballot higher.
-//! - Chosen values are not on stable storage: the paper only names promises, accepted proposals and
-//!   the proposer's highest number (§2.5). A restarted server learns them again from its leader, and a
-//!   leader without them runs phase 1 from the first slot on.
+//! - The paper keeps only promises, accepted proposals and the proposer's highest number on stable
+//!   storage (§2.5). Here a learner also stores the chosen values after every 16 slots, or a restart of all
+//!   servers would choose the whole log again. It learns the later ones again from its leader.
+//! - An acceptor does not answer a candidate that is far behind with a promise, which would have to
+//!   report all that the candidate lacks. It sends the chosen values in batches instead.
 //! - A learner learns only from the leader what is chosen, and only up to the first gap. It does not
 //!   need to ask for slots that it has accepted in the leader's own ballot.
 //! - A lost Prepare is not resent in the same ballot: the next election timeout is the retry. An
@@ -73,6 +75,7 @@ use interleave_model::spec::{KeyValue, KeyValueOp};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::action::Action;
 use interleave_sim::info::{Info, Knob, Params};
@@ -273,6 +276,7 @@ impl Protocol for MultiPaxos {
     const ALARMS: &'static [&'static str] = &[Note::BecameCandidate.id()];
     const SENT_ONCE: &'static [&'static str] = &["Prepare", "Accept"];
     const NEEDS: &'static [Need] = &[Need::load(Param::BUNDLE.name)];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -448,10 +452,6 @@ impl Protocol for MultiPaxos {
     fn position(&self, node: NodeId, servers: &Servers<'_, Self>) -> Option<u64> {
         Some(servers.states[node.index()].applied)
     }
-
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        demand.network.round_trip() < Param::HEARTBEAT.get(params)
-    }
 }
 
 impl MultiPaxos {
@@ -462,4 +462,14 @@ impl MultiPaxos {
         }
         size
     }
+}
+
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    let time = (Param::HEARTBEAT.name, Param::HEARTBEAT.get(params));
+    warnings::unless_longer(
+        time,
+        (warnings::ROUND_TRIP, demand.network.round_trip()),
+        "proposals are repeated before their answers can arrive",
+    )
 }

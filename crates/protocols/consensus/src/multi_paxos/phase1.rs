@@ -6,8 +6,9 @@ use std::rc::Rc;
 use super::info::Note;
 use super::ledger::Slot;
 use super::state::{Role, State};
-use super::{Msg, MultiPaxos, Nack, Prepare, Promise, Timer};
+use super::{Learn, Msg, MultiPaxos, Nack, Prepare, Promise, Timer};
 use interleave_blocks::ballot::Ballot;
+use interleave_blocks::pacing::PIECE;
 use interleave_blocks::quorum::bit;
 use interleave_blocks::sessions::Command;
 use interleave_model::types::NodeId;
@@ -42,6 +43,7 @@ impl MultiPaxos {
         state.reported.clear();
         state.open.clear();
         state.queue.clear();
+        state.pace = 0;
         state.requests.redirect_all(None, cx);
     }
 
@@ -86,6 +88,10 @@ impl MultiPaxos {
         if ballot < state.promised {
             self.refuse(state, from, ballot, cx);
             return;
+        }
+        // The timer runs on, so that a server which knows more becomes the next candidate.
+        if state.chosen >= first + PIECE {
+            return self.on_learn(state, from, &Learn { first }, cx);
         }
         self.reset_election_timer(cx);
         let slots = state.accepted.range(first, Slot::MAX).zip(first..);

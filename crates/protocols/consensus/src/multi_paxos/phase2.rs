@@ -7,6 +7,7 @@ use super::info::Note;
 use super::ledger::{Proposal, Slot};
 use super::state::{Open, State};
 use super::{Accept, Accepted, Msg, MultiPaxos, Timer};
+use interleave_blocks::pacing::FEW;
 use interleave_blocks::quorum::bit;
 use interleave_blocks::sessions::{Command, redirect};
 use interleave_model::spec::KeyValueOp;
@@ -37,6 +38,10 @@ impl MultiPaxos {
         let request = Rc::new(request);
         state.intake.count += 1;
         state.intake.last = Some(request.clone());
+        if cx.names().is_user(client) {
+            // An earlier user of the session has given up.
+            state.queue.retain(|earlier| earlier.client != client);
+        }
         state.queue.push(request);
         self.propose(state, cx);
         if !state.queue.is_empty() {
@@ -62,10 +67,14 @@ impl MultiPaxos {
     }
 
     /// How many slots can be open. Real leaders put a bundle of requests into each; here every request has
-    /// a slot of its own, so the window is that much wider while a user of the load waits.
+    /// a slot of its own, so the window is up to that much wider while a user of the load waits. It grows
+    /// only with the slots that are chosen, so a leader without a quorum keeps the requests in its queue.
     fn width(&self, state: &State, cx: &Cx<'_, MultiPaxos>) -> u64 {
         let has_user = state.queue.last().is_some_and(|request| cx.names().is_user(request.client));
-        self.window * if has_user { self.bundle } else { 1 }
+        if !has_user {
+            return self.window;
+        }
+        (self.window.max(FEW) + FEW + state.pace).min(self.window * self.bundle)
     }
 
     /// The value for a slot: the reported proposal of the highest ballot (P2c); a no-op if only
@@ -165,26 +174,34 @@ impl MultiPaxos {
         let ballot = state.promised;
         let command = state.open.remove(place).command;
         cx.report(Note::Chosen, || [slot.into(), count.into(), ballot.into()]);
+        state.pace +=
+            u64::from(matches!(&command, Command::Client(it) if cx.names().is_user(it.client)));
         state.learned.set(slot, Proposal { ballot, command });
         self.advance(state, cx);
     }
 
     /// Leaders: sends a heartbeat. Proposals that have been open for longer than one are resent to
-    /// the acceptors that have not accepted them.
+    /// the acceptors that have not accepted them. Many open ones are rather in a queue than lost. Then only
+    /// the last is resent, and those that a later one has overtaken.
     pub(super) fn on_heartbeat_timeout(&self, state: &mut State, cx: &mut Cx<'_, MultiPaxos>) {
         if !state.is_leader() {
             return;
         }
         let (ballot, chosen) = (state.promised, state.chosen);
+        state.pace =
+            state.pace.saturating_sub((state.pace * self.heartbeat_us).div_ceil(self.election.1));
+        let is_crowded = state.open.len() as u64 > FEW;
+        let (last, last_chosen) = (state.next_slot - 1, state.learned.last());
         for open in &mut state.open {
             let Open { slot, ref command, accepted, overdue } = *open;
-            let missing = cx.others().filter(|&node| overdue && accepted & bit(node) == 0);
+            let is_due = overdue && (!is_crowded || slot == last || slot < last_chosen);
+            let missing = cx.others().filter(|&node| is_due && accepted & bit(node) == 0);
             for to in missing {
                 cx.report(Note::AcceptRepeated, || [slot.into(), to.into()]);
                 let command = command.clone();
                 cx.send(to, Msg::Accept(Accept { ballot, slot, command, chosen }));
             }
-            open.overdue = true;
+            open.overdue = !(is_due && is_crowded);
         }
         self.announce(state, cx);
         cx.set_timer(Timer::Heartbeat, self.heartbeat_us, self.heartbeat_us);

@@ -5,10 +5,14 @@ use std::rc::Rc;
 
 use super::ledger::{Ledger, Proposal, Slot};
 use interleave_blocks::ballot::Ballot;
+use interleave_blocks::pacing::PIECE;
 use interleave_blocks::sessions::{Command, Journal, Machine, Requests};
 use interleave_model::spec::KeyValueOp;
-use interleave_model::types::NodeId;
+use interleave_model::types::{NodeId, Time};
 use interleave_sim::protocol::Request;
+
+/// A learner writes the chosen values to stable storage after every so many slots.
+pub(super) const CHECKPOINT: Slot = PIECE / 2;
 
 /// The role of a server. Every server is also an acceptor and a learner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -39,7 +43,7 @@ pub struct State {
     pub role: Role,
     /// Volatile: the leader of the promised ballot, if known; clients are redirected to it.
     pub leader: Option<NodeId>,
-    /// Volatile, learner: the known chosen proposals.
+    /// Learner: the known chosen proposals. They are durable up to the last checkpoint.
     pub learned: Ledger,
     /// Volatile, learner: every slot up to this one is known to be chosen.
     pub chosen: Slot,
@@ -66,6 +70,11 @@ pub struct State {
     pub queue: Vec<Rc<Request<KeyValueOp>>>,
     /// Volatile, leaders: the requests in progress.
     pub requests: Requests,
+    /// Volatile, leaders: about how many slots were chosen under load in the longest election timeout.
+    pub pace: u64,
+    /// Volatile, learner: the first slot of the batch that it waits for while it is far behind, and when it
+    /// may ask again, on its monotonic clock.
+    pub fetching: Option<(Slot, Time)>,
     /// The requests from clients, for the properties.
     pub intake: Intake,
 }
@@ -138,12 +147,14 @@ impl State {
             open: Vec::new(),
             queue: Vec::new(),
             requests: Requests::default(),
+            pace: 0,
+            fetching: None,
             intake: Intake::default(),
         }
     }
 
-    /// Returns the state after a crash: the promise and the accepted proposals of the acceptor, and
-    /// the highest round of the proposer (§2.5).
+    /// Returns the state after a crash: the promise and the accepted proposals of the acceptor, the
+    /// highest round of the proposer (§2.5), and the learner's last checkpoint.
     pub fn after_crash(&self) -> State {
         let mut recalled = self.recalled.clone();
         for &slot in self.learned.written().iter() {
@@ -152,7 +163,12 @@ impl State {
             }
         }
         let kept = State::restored(self.me, self.promised, self.accepted.clone(), self.round);
-        State { recalled, ..kept }
+        let mut learned = Ledger::default();
+        let stored = self.learned.range(1, self.chosen / CHECKPOINT * CHECKPOINT).flatten();
+        for (proposal, slot) in stored.zip(1..) {
+            learned.set(slot, proposal.clone());
+        }
+        State { recalled, learned, ..kept }
     }
 
     /// Returns true if this server is the leader.

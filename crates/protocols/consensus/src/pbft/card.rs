@@ -135,6 +135,6 @@ pub(super) fn words(msg: &Msg) -> String {
             _ => format!("view {} begins", it.view),
         },
         Msg::Status { executed, .. } => format!("I executed {executed}"),
-        Msg::Committed(log) => format!("proof up to #{}", log.len()),
+        Msg::Committed(executed) => format!("proof up to #{}", executed.end()),
     }
 }

@@ -37,9 +37,9 @@
 //!
 //! ## What is left out, and where this differs from the paper
 //! - Liars have these five ways to lie, and not every possible one. None picks a huge sequence
-//!   number, so there are no water marks.
-//! - There are no checkpoints (§4.3). Executed requests are kept for ever with their commit
-//!   certificates, and take the place of the stable checkpoint in a view change.
+//!   number, so backups check no water marks. The primary limits its open numbers by itself.
+//! - A checkpoint (§4.3) is only a number in a status message. Executed requests are kept for ever
+//!   with their commit certificates, and a replica that is behind fetches those in place of the state.
 //! - If the number n of replicas is not 3f + 1, a quorum is more than (n + f) / 2.
 //! - Backups accept a null request at any time, not only in a new view. It has no effect.
 //! - The timeout doubles only up to a limit. Progress needs delays below that limit.
@@ -59,6 +59,7 @@ use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::action::Action;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
@@ -86,7 +87,7 @@ mod view;
 mod view_change;
 
 use info::{Flaw, Note, Param};
-use state::{Log, NewView, Proposal, Replica, State, ViewChange};
+use state::{Executed, NewView, Proposal, Replica, State, ViewChange};
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -144,9 +145,11 @@ interleave_sim::messages! {
             is_active: bool,
             /// How many sequence numbers it has executed.
             executed: u64,
+            /// True if that is no more than at its last status.
+            is_stuck: bool,
         },
         /// Executed requests, each with the signed commits of a quorum.
-        Committed(Log) as reply,
+        Committed(Executed) as reply,
     }
 }
 
@@ -173,6 +176,7 @@ impl Protocol for Pbft {
         &[Note::PrimarySuspected.id(), Note::RequestBroadcast.id()];
     const SENT_ONCE: &'static [&'static str] = &["Submit"];
     const COUNTS_LOST_DISKS: bool = true;
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -238,11 +242,14 @@ impl Protocol for Pbft {
             Msg::Commit(proposal) => self.on_commit(replica, from, &proposal, cx),
             Msg::ViewChange(change) => self.on_view_change(replica, from, change, cx),
             Msg::NewView(new_view) => self.on_new_view(replica, new_view, cx),
-            Msg::Status { view, is_active, executed } => {
-                self.on_status(replica, from, (view, is_active), executed, cx);
+            Msg::Status { view, is_active, executed, is_stuck } => {
+                self.on_status(replica, from, (view, is_active), (executed, is_stuck), cx);
             }
-            Msg::Committed(log) => self.on_committed(replica, &log, cx),
+            Msg::Committed(executed) => self.on_committed(replica, from, &executed, cx),
             Msg::Result { .. } => {}
+        }
+        if replica.is_throttled {
+            self.number_requests(replica, cx);
         }
         self.watch(replica, cx);
     }
@@ -292,10 +299,8 @@ impl Protocol for Pbft {
         size_with(match msg {
             Msg::Submit(_) | Msg::PrePrepare(_) => 1,
             Msg::ViewChange(change) => change.items(),
-            Msg::NewView(new) => {
-                new.kept.len() + new.changes.iter().map(|it| it.items()).sum::<usize>()
-            }
-            Msg::Committed(log) => log.len() as usize,
+            Msg::NewView(new_view) => new_view.items(),
+            Msg::Committed(executed) => executed.commands.len(),
             _ => 0,
         })
     }
@@ -386,11 +391,6 @@ impl Protocol for Pbft {
     fn replaceable(params: &Params) -> &'static [&'static str] {
         if Pbft::new(params).f() > 0 { &["primary", "backup"] } else { &[] }
     }
-
-    /// A request and its replies are five messages in a row, and it may wait for an earlier one.
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        3 * demand.network.round_trip() < Param::RETRY.get(params)
-    }
 }
 
 impl Pbft {
@@ -438,4 +438,15 @@ impl Pbft {
             self.send(replica, to, msg.clone(), cx);
         }
     }
+}
+
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    // A request and its replies are five messages in a row, and it may wait for an earlier one.
+    let time = (Param::RETRY.name, Param::RETRY.get(params));
+    warnings::unless_longer(
+        time,
+        ("three round trips", 3 * demand.network.round_trip()),
+        "the proxy repeats requests that are in progress",
+    )
 }

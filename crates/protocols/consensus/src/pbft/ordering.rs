@@ -1,10 +1,12 @@
 //! The normal case (§4.2): pre-prepare, prepare, commit, and execution in order.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use super::info::Note;
 use super::state::{Proposal, Replica};
 use super::{Msg, Pbft};
+use interleave_blocks::pacing::FEW;
 use interleave_blocks::sessions::{Command, Session};
 use interleave_model::spec::KeyValueOp;
 use interleave_model::types::NodeId;
@@ -24,6 +26,11 @@ impl Pbft {
         }
         let primary = self.primary(replica.view);
         if primary == replica.me {
+            if replica.is_throttled && from != self.proxy() {
+                // A backup's timer runs for this request, so it must not wait in the queue.
+                let place = replica.pending.iter().position(|it| *it == request);
+                replica.pending[..=place.unwrap_or(0)].rotate_right(1);
+            }
             self.number_requests(replica, cx);
         } else if from == self.proxy() && replica.is_active {
             cx.report(Note::RequestForwarded, || [primary.into()]);
@@ -31,17 +38,31 @@ impl Pbft {
         }
     }
 
-    /// The primary gives each waiting request that has no sequence number the next one.
+    /// The primary gives each waiting request that has no sequence number the next one. Its window grows
+    /// with what it has executed lately, so a backlog waits here, and not on the links.
     pub(super) fn number_requests(&self, replica: &mut Replica, cx: &mut Cx<'_, Pbft>) {
+        replica.is_throttled = false;
         if !replica.is_active || self.primary(replica.view) != replica.me {
             return;
         }
-        for command in replica.pending.clone().into_iter().map(Command::Client) {
-            if replica.accepted().any(|(proposal, _)| proposal.command == command) {
-                continue;
-            }
-            let last = replica.accepted().last().map(|(proposal, _)| proposal.sequence);
-            let sequence = last.unwrap_or(replica.log.len()) + 1;
+        let done = replica.log.len().max(replica.floor);
+        let last = replica.accepted().next_back().map_or(0, |(proposal, _)| proposal.sequence);
+        let (first, end) = (last.max(done) + 1, done + 2 * FEW + replica.pace() / 2);
+        if first > end {
+            replica.is_throttled = true;
+            return;
+        }
+        let numbered = replica.accepted().filter_map(|(proposal, _)| match &proposal.command {
+            Command::Client(request) => Some((request.client, request.number)),
+            Command::NoOp => None,
+        });
+        let numbered = BTreeSet::from_iter(numbered);
+        let mut waiting =
+            replica.pending.iter().filter(|it| !numbered.contains(&(it.client, it.number)));
+        let next = Vec::from_iter((first..=end).zip(waiting.by_ref().cloned()));
+        replica.is_throttled = waiting.next().is_some();
+        for (sequence, request) in next {
+            let command = Command::Client(request);
             cx.report(Note::RequestNumbered, || [command.short().into(), sequence.into()]);
             let proposal = Proposal { view: replica.view, sequence, command };
             self.multicast(replica, &Msg::PrePrepare(proposal.clone()), cx);

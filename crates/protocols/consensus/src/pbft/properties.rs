@@ -126,39 +126,41 @@ impl Monitor {
         servers: &Servers<'_, Pbft>,
         verdicts: &mut Verdicts,
     ) {
-        for (&client, call) in &proxy.calls {
-            let Some(answer) = &call.accepted else { continue };
-            let (number, session) = (call.request.number, self.reference.session(client));
-            if session.is_some_and(|session| session.number > number) {
-                // Only a proxy that has lost its disk goes back to an old request.
-                continue;
-            }
-            let right = session.filter(|it| it.number == number).map(|it| &it.answer);
-            let describe = |answer: &KeyValueOut| {
-                let (client, op) =
-                    (servers.names.name(client), KeyValue::print_op(&call.request.op));
-                format!("{client} is told {} for {op}", KeyValue::print_out(answer))
-            };
+        // Only the call that the proxy has handled last can have a new answer.
+        let Some((&client, call)) = proxy.shown.and_then(|it| proxy.calls.get_key_value(&it))
+        else {
+            return;
+        };
+        let Some(answer) = &call.accepted else { return };
+        let (number, session) = (call.request.number, self.reference.session(client));
+        if session.is_some_and(|session| session.number > number) {
+            // Only a proxy that has lost its disk goes back to an old request.
+            return;
+        }
+        let right = session.filter(|it| it.number == number).map(|it| &it.answer);
+        let describe = |answer: &KeyValueOut| {
+            let (client, op) = (servers.names.name(client), KeyValue::print_op(&call.request.op));
+            format!("{client} is told {} for {op}", KeyValue::print_out(answer))
+        };
 
-            let mut replicas = servers.states.iter().filter_map(|state| state.replica());
-            if right.is_none() && is_computed(servers, client, number, answer) {
-                self.early.insert((client, number), answer.clone());
-                continue;
-            }
-            if right != Some(answer) {
-                verdicts.report(Property::TrueAnswers, &[node], || {
-                    match right.map(KeyValue::print_out) {
-                        Some(right) => {
-                            format!("{}, but the right answer is {right}", describe(answer))
-                        }
-                        None => {
-                            format!("{}, which no honest replica has executed", describe(answer))
-                        }
+        let mut replicas = servers.states.iter().filter_map(|state| state.replica());
+        if right.is_none() && is_computed(servers, client, number, answer) {
+            self.early.insert((client, number), answer.clone());
+            return;
+        }
+        if right != Some(answer) {
+            verdicts.report(Property::TrueAnswers, &[node], || {
+                match right.map(KeyValue::print_out) {
+                    Some(right) => {
+                        format!("{}, but the right answer is {right}", describe(answer))
                     }
-                });
-            } else if replicas.any(|replica| !replica.is_honest()) {
-                verdicts.report(Property::LiarSurvived, &[node], || describe(answer));
-            }
+                    None => {
+                        format!("{}, which no honest replica has executed", describe(answer))
+                    }
+                }
+            });
+        } else if replicas.any(|replica| !replica.is_honest()) {
+            verdicts.report(Property::LiarSurvived, &[node], || describe(answer));
         }
     }
 }

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use super::info::Note;
 use super::{Msg, Pbft, Timer};
+use interleave_blocks::pacing::{Budget, FEW, Timeouts};
 use interleave_blocks::sessions::Status;
 use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Service};
 use interleave_model::types::NodeId;
@@ -20,6 +21,7 @@ pub struct Proxy {
     pub(super) view: u64,
     /// The latest call of each client.
     pub(super) calls: BTreeMap<NodeId, Call>,
+    pub(super) budget: Budget,
     /// The client whose call the card shows.
     pub(super) shown: Unhashed<Option<NodeId>>,
 }
@@ -31,6 +33,23 @@ pub(super) struct Call {
     pub replies: BTreeMap<NodeId, (u64, KeyValueOut)>,
     /// The answer that the client got.
     pub accepted: Option<KeyValueOut>,
+    pub timeouts: Timeouts,
+}
+
+impl Proxy {
+    /// The clients that wait for an answer.
+    fn waiting(&self) -> impl Iterator<Item = NodeId> {
+        let is_open = |call: &Call| call.accepted.is_none() && !call.timeouts.is_abandoned();
+        self.calls.iter().filter(move |(_, call)| is_open(call)).map(|(client, _)| *client)
+    }
+
+    /// Returns true if it may send a client's request to all replicas. Of many waiting ones, the first
+    /// is enough to replace a faulty primary.
+    fn may_broadcast(&mut self, client: NodeId) -> bool {
+        self.waiting().nth(FEW as usize).is_none()
+            || self.waiting().next() == Some(client)
+            || self.budget.spend()
+    }
 }
 
 impl Pbft {
@@ -51,18 +70,26 @@ impl Pbft {
             Status::New => {
                 let request = Rc::new(request);
                 // An impatient client may replace every call before the retry timer fires.
-                match proxy.calls.get(&client).is_some_and(|call| call.accepted.is_none()) {
+                let is_replaced =
+                    proxy.calls.get(&client).is_some_and(|call| call.accepted.is_none());
+                match is_replaced && proxy.may_broadcast(client) {
                     true => cx.broadcast(&Msg::Submit(request.clone())),
                     false => cx.send(self.primary(proxy.view), Msg::Submit(request.clone())),
                 }
                 cx.set_timer_for(Timer::Retry, client.0.into(), self.retry_us);
-                proxy
-                    .calls
-                    .insert(client, Call { request, replies: BTreeMap::new(), accepted: None });
+                let (replies, timeouts) = Default::default();
+                proxy.calls.insert(client, Call { request, replies, accepted: None, timeouts });
                 *proxy.shown = Some(client);
             }
             Status::Repeated(answer) => cx.reply(client, number, Answer::Done(answer)),
-            Status::InProgress | Status::Overtaken => {}
+            Status::InProgress => {
+                let timeouts =
+                    proxy.calls.get_mut(&client).map(|it| std::mem::take(&mut it.timeouts));
+                if timeouts.is_some_and(Timeouts::is_abandoned) {
+                    self.on_retry_timeout(proxy, client, cx);
+                }
+            }
+            Status::Overtaken => {}
         }
     }
 
@@ -90,20 +117,34 @@ impl Pbft {
         cx.report(Note::AnswerAccepted, || {
             [KeyValue::print_out(&answer).into(), (count as u64).into(), client.into()]
         });
+        let open = proxy.waiting().take(FEW as usize + 1).count();
+        proxy.budget.earn(open);
         cx.cancel_timer_for(Timer::Retry, client.0.into());
         cx.reply(client, number, Answer::Done(answer));
     }
 
-    pub(super) fn on_retry_timeout(&self, proxy: &Proxy, client: NodeId, cx: &mut Cx<'_, Pbft>) {
-        let Some(call) = proxy.calls.get(&client) else { return };
-        cx.report(Note::RequestBroadcast, || [client.into()]);
-        cx.broadcast(&Msg::Submit(call.request.clone()));
+    pub(super) fn on_retry_timeout(
+        &self,
+        proxy: &mut Proxy,
+        client: NodeId,
+        cx: &mut Cx<'_, Pbft>,
+    ) {
+        let Some(call) = proxy.calls.get_mut(&client) else { return };
+        call.timeouts.add();
+        if call.timeouts.is_abandoned() {
+            return;
+        }
+        let request = call.request.clone();
+        if proxy.may_broadcast(client) {
+            cx.report(Note::RequestBroadcast, || [client.into()]);
+            cx.broadcast(&Msg::Submit(request));
+        }
         cx.set_timer_for(Timer::Retry, client.0.into(), self.retry_us);
     }
 
     /// Sets the timers of the open calls after a crash.
     pub(super) fn resume_calls(&self, proxy: &Proxy, cx: &mut Cx<'_, Pbft>) {
-        for (client, _) in proxy.calls.iter().filter(|(_, call)| call.accepted.is_none()) {
+        for client in proxy.waiting() {
             cx.set_timer_for(Timer::Retry, client.0.into(), self.retry_us);
         }
     }

@@ -51,6 +51,33 @@ pub struct Replica {
     pub(super) is_timing: bool,
     /// How often the timer has fired since a request was last executed in an active view.
     pub(super) timeouts: u32,
+    /// The last checkpoint that each other replica has reported, unless that is 0.
+    pub(super) checkpoints: BTreeMap<NodeId, u64>,
+    /// The last checkpoint that a quorum has reported.
+    pub(super) stable: u64,
+    /// The numbers up to this one were executed before its view began.
+    pub(super) floor: u64,
+    /// How many numbers it had executed at its last two status messages.
+    pub(super) reported: [u64; 2],
+    /// True if it is the primary, and requests wait for room in its window.
+    pub(super) is_throttled: bool,
+}
+
+/// Executed requests with consecutive numbers, each with its commit certificate.
+#[derive(Clone, Debug, Hash)]
+#[doc(hidden)]
+pub struct Executed {
+    /// The number before the first one.
+    pub after: u64,
+    /// The requests.
+    pub commands: Rc<[Command]>,
+}
+
+impl Executed {
+    /// The last number.
+    pub(super) fn end(&self) -> u64 {
+        self.after + self.commands.len() as u64
+    }
 }
 
 /// A request with its place: the contents of a pre-prepare, a prepare or a commit.
@@ -89,8 +116,8 @@ pub(super) struct Votes(Vec<(Proposal, u64)>);
 pub struct ViewChange {
     /// The view that it asks for.
     pub view: u64,
-    /// What it has executed, with commit certificates.
-    pub log: Log,
+    /// What it has executed after its stable checkpoint.
+    pub executed: Executed,
     /// The later proposals for which it has prepared certificates (the paper's P).
     pub prepared: Vec<Proposal>,
 }
@@ -98,7 +125,7 @@ pub struct ViewChange {
 impl ViewChange {
     /// The number of commands in it.
     pub(super) fn items(&self) -> usize {
-        self.log.len() as usize + self.prepared.len()
+        self.executed.commands.len() + self.prepared.len()
     }
 }
 
@@ -112,6 +139,19 @@ pub struct NewView {
     pub changes: Vec<Rc<ViewChange>>,
     /// The proposals that the view keeps from earlier ones, as its primary claims (the paper's O).
     pub kept: Vec<Proposal>,
+}
+
+impl NewView {
+    /// What the replica has executed that is furthest.
+    pub(super) fn executed(&self) -> Option<&Executed> {
+        self.changes.iter().map(|change| &change.executed).max_by_key(|executed| executed.end())
+    }
+
+    /// The number of commands in it. The view changes share their executed ones.
+    pub(super) fn items(&self) -> usize {
+        let prepared: usize = self.changes.iter().map(|change| change.prepared.len()).sum();
+        self.executed().map_or(0, |executed| executed.commands.len()) + prepared + self.kept.len()
+    }
 }
 
 impl State {
@@ -139,6 +179,11 @@ impl Replica {
             new_view: None,
             is_timing: false,
             timeouts: 0,
+            checkpoints: BTreeMap::new(),
+            stable: 0,
+            floor: 0,
+            reported: [0; 2],
+            is_throttled: false,
         }
     }
 
@@ -151,17 +196,31 @@ impl Replica {
     pub(super) fn view_change(&self, view: u64) -> Rc<ViewChange> {
         let prepared = self.slots.values().filter_map(|slot| slot.prepared.clone());
         let prepared = prepared.filter(|_| !self.conduct.hides_certificates()).collect();
-        Rc::new(ViewChange { view, log: self.log.clone(), prepared })
+        Rc::new(ViewChange { view, executed: self.executed(self.stable, u64::MAX), prepared })
+    }
+
+    /// At most `count` of its executed requests after a number.
+    pub(super) fn executed(&self, after: u64, count: u64) -> Executed {
+        Executed {
+            after,
+            commands: self.log.range(after, after.saturating_add(count)).cloned().collect(),
+        }
+    }
+
+    /// How many numbers it has executed between its last two status messages.
+    pub(super) fn pace(&self) -> u64 {
+        self.reported[1] - self.reported[0]
     }
 
     /// The slot for a proposal, unless its view is over or its number is executed.
     pub(super) fn slot_for(&mut self, proposal: &Proposal) -> Option<&mut Slot> {
-        let is_open = proposal.view >= self.view && proposal.sequence > self.log.len();
+        let is_open =
+            proposal.view >= self.view && proposal.sequence > self.log.len().max(self.floor);
         is_open.then(|| self.slots.entry(proposal.sequence).or_default())
     }
 
     /// The proposals that it has accepted in its view and not executed, with their slots.
-    pub(super) fn accepted(&self) -> impl Iterator<Item = (&Proposal, &Slot)> {
+    pub(super) fn accepted(&self) -> impl DoubleEndedIterator<Item = (&Proposal, &Slot)> {
         let slots = self.slots.values().filter(|slot| slot.accepted_in == Some(self.view));
         let offers = slots.filter_map(|slot| Some((slot.offered.as_ref()?, slot)));
         offers.filter(|(proposal, _)| proposal.view == self.view)

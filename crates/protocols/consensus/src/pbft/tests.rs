@@ -31,10 +31,9 @@ fn proposal(view: u64, sequence: u64) -> Proposal {
     Proposal { view, sequence, command: Command::Client(request(C1, sequence)) }
 }
 
-fn log(length: u64) -> Log {
-    let mut log = Log::new();
-    (1..=length).for_each(|sequence| log.push(proposal(0, sequence).command));
-    log
+fn log(length: u64) -> Executed {
+    let commands = (1..=length).map(|sequence| proposal(0, sequence).command).collect();
+    Executed { after: 0, commands }
 }
 
 fn replica(lab: &mut Lab<Pbft>) -> &mut Replica {
@@ -47,7 +46,7 @@ fn null(view: u64, sequence: u64) -> Proposal {
 }
 
 fn change(view: u64, prepared: &[Proposal]) -> Rc<ViewChange> {
-    Rc::new(ViewChange { view, log: log(0), prepared: prepared.to_vec() })
+    Rc::new(ViewChange { view, executed: log(0), prepared: prepared.to_vec() })
 }
 
 /// View 1, which keeps the first request.
@@ -64,13 +63,13 @@ fn prepares(seen: Seen<Pbft>) -> Vec<Proposal> {
 #[test]
 fn messages_grow_with_their_requests() {
     let prepared = vec![proposal(0, 4), proposal(0, 5)];
-    let change = Rc::new(ViewChange { view: 1, log: log(3), prepared: prepared.clone() });
+    let change = Rc::new(ViewChange { view: 1, executed: log(3), prepared: prepared.clone() });
     let new_view = NewView { view: 1, changes: vec![change.clone(); 3], kept: prepared };
     for (msg, requests) in [
         (Msg::Submit(request(C1, 1)), 1),
         (Msg::Committed(log(3)), 3),
         (Msg::ViewChange(change), 5),
-        (Msg::NewView(Rc::new(new_view)), 17),
+        (Msg::NewView(Rc::new(new_view)), 11),
     ] {
         assert_eq!(Pbft::size(&msg), size_with(requests), "{msg:?}");
     }
@@ -124,7 +123,7 @@ fn a_backup_keeps_the_first_pre_prepare_of_a_view_and_repeats_its_prepare() {
     let mut lab = started(N2);
     lab.receive(N1, Msg::PrePrepare(proposal(0, 1)));
     lab.receive(N1, Msg::PrePrepare(null(0, 1)));
-    let status = Msg::Status { view: 0, is_active: true, executed: 0 };
+    let status = Msg::Status { view: 0, is_active: true, executed: 0, is_stuck: true };
     assert_eq!(prepares(lab.receive(N3, status)), [proposal(0, 1)]);
 }
 
@@ -140,7 +139,8 @@ fn the_new_view_is_repeated_to_those_who_are_behind() {
     let mut lab = started(N3);
     lab.receive(N2, new_view());
     for (view, is_active, is_behind) in [(0, true, true), (1, false, true), (2, false, false)] {
-        let sent = lab.receive(N4, Msg::Status { view, is_active, executed: 0 }).sent;
+        let sent =
+            lab.receive(N4, Msg::Status { view, is_active, executed: 0, is_stuck: true }).sent;
         assert_eq!(matches!(sent[..], [(N4, Msg::NewView(_))]), is_behind, "view {view}");
     }
 }

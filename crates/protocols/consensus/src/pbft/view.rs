@@ -164,7 +164,7 @@ pub(super) fn message(msg: &Msg, summary: String, names: NodeNames) -> MessageVi
         ],
         Msg::ViewChange(change) => vec![
             view_of(change.view),
-            field("executed", "n", change.log.len()),
+            field("executed", "n", change.executed.end()),
             field("prepared", "size of P", change.prepared.len() as u64),
         ],
         Msg::NewView(it) => vec![
@@ -172,12 +172,12 @@ pub(super) fn message(msg: &Msg, summary: String, names: NodeNames) -> MessageVi
             field("changes", "size of V", it.changes.len() as u64),
             field("kept", "size of O", it.kept.len() as u64),
         ],
-        Msg::Status { view, is_active, executed } => vec![
+        Msg::Status { view, is_active, executed, .. } => vec![
             view_of(*view),
             field("active", "view is active", Value::Bool(*is_active)),
             field("executed", "last sequence number executed", *executed),
         ],
-        Msg::Committed(log) => vec![field("last", "last sequence number", log.len())],
+        Msg::Committed(executed) => vec![field("last", "last sequence number", executed.end())],
     };
     msg.info().view(summary, fields)
 }

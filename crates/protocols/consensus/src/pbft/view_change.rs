@@ -120,11 +120,11 @@ impl Pbft {
     /// Catches up with the longest log, and prepares again what may be committed.
     fn enter_view(&self, replica: &mut Replica, new_view: Rc<NewView>, cx: &mut Cx<'_, Pbft>) {
         let view = new_view.view;
-        let logs = new_view.changes.iter().map(|change| &change.log);
-        let Some(log) = logs.max_by_key(|log| log.len()) else { return };
+        let Some(executed) = new_view.executed() else { return };
         (replica.view, replica.is_active) = (view, false);
         self.stop_timer(replica, cx);
-        self.on_committed(replica, log, cx);
+        replica.floor = replica.floor.max(executed.end());
+        self.catch_up(replica, executed, cx);
 
         for proposal in &new_view.kept {
             let Some(slot) = replica.slot_for(proposal) else { continue };
@@ -154,7 +154,7 @@ impl Pbft {
         if self.flaws.prepared_forgotten {
             return Vec::new();
         }
-        let executed = changes.iter().map(|change| change.log.len()).max().unwrap_or(0);
+        let executed = changes.iter().map(|change| change.executed.end()).max().unwrap_or(0);
         let prepared = || changes.iter().flat_map(|change| &change.prepared);
         let last = prepared().map(|proposal| proposal.sequence).max().unwrap_or(0);
         let proposal = |sequence| {

@@ -208,6 +208,7 @@ pub(super) fn words(msg: &Msg) -> String {
             AppendOutcome::OldTerm => format!("term {term} has begun"),
         },
         Msg::InstallSnapshot { snapshot, .. } => format!("snapshot 1–{}", snapshot.last_index),
+        Msg::InstallSnapshotReply { partial: Some((_, rows)), .. } => format!("I have {rows} rows"),
         Msg::InstallSnapshotReply { match_index: 0, .. } => "snapshot refused".to_string(),
         Msg::InstallSnapshotReply { .. } => "snapshot stored".to_string(),
         Msg::PreVote(_) => "would you vote for me?".to_string(),

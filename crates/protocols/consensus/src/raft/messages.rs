@@ -1,6 +1,7 @@
 //! The messages between servers.
 
 use std::hash::{Hash, Hasher};
+use std::ops::Range;
 use std::rc::Rc;
 
 use super::log::{Entries, Index, Snapshot, Term};
@@ -25,13 +26,17 @@ interleave_sim::messages! {
             term: Term,
             /// The snapshot.
             snapshot: Rc<Snapshot>,
+            /// The rows of the snapshot that this message carries.
+            chunk: Range<u64>,
         },
-        /// Says that the follower has the entries of the snapshot.
+        /// Says that the follower has the entries of the snapshot, or which chunk it needs next.
         InstallSnapshotReply {
             /// The follower's term, for the leader to update itself.
             term: Term,
-            /// The snapshot's last index; 0 if the follower has refused it.
+            /// The snapshot's last index; 0 if the follower has refused it, or lacks a chunk.
             match_index: Index,
+            /// If it lacks a chunk: the end of the chunk that this answers, and how many rows it has.
+            partial: Option<(u64, u64)>,
         } as reply,
         /// A server asks whether it would get a vote in the next term, which it has not begun.
         PreVote(RequestVote),

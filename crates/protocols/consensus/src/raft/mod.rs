@@ -45,7 +45,8 @@
 //! 10), `change_before_commit` (the bug of 2015), `snapshot_without_sessions` (§7, §8).
 //!
 //! ## What is left out, and where this differs from the paper
-//! - A snapshot travels in one message, not in chunks. Sessions never expire.
+//! - Sessions never expire. A leader takes no snapshot while a follower catches up from the last one.
+//! - Under a load, a follower holds back entries that have overtaken earlier ones (`reordering.rs`).
 //! - The operator decides when a learner has caught up and becomes a voter, as in etcd. The
 //!   dissertation's leader decides that itself.
 //! - Followers serve no reads, and forward neither requests nor commands. A read that reaches a new
@@ -75,7 +76,7 @@ use interleave_blocks::warnings;
 use interleave_model::spec::{KeyValue, KeyValueOp, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Board, Card, MessageView, NodeView, Panel, Remark};
-use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::action::Action;
 use interleave_sim::command::Command;
@@ -107,6 +108,7 @@ mod notes;
 mod pre_vote;
 mod properties;
 mod read_index;
+mod reordering;
 mod replication;
 mod rules;
 mod snapshot;
@@ -213,6 +215,10 @@ impl Protocol for Raft {
         Need::one_of(Param::MAX_DRIFT.name, Param::READS.name, &["lease"]),
     ];
     const NODE_LISTS: &'static [&'static str] = &["voters", "voted_for"];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.beyond_repair(
+        "without `no_op`, a leader commits the entries of earlier terms only with a \
+         new request",
+    );
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -296,13 +302,13 @@ impl Protocol for Raft {
         match msg {
             Msg::RequestVote(request) => self.on_request_vote(state, from, &request, cx),
             Msg::RequestVoteReply(reply) => self.on_request_vote_reply(state, from, &reply, cx),
-            Msg::AppendEntries(request) => self.on_append_entries(state, from, request, cx),
+            Msg::AppendEntries(request) => self.take_in_order(state, from, request, cx),
             Msg::AppendEntriesReply(reply) => self.on_append_entries_reply(state, from, &reply, cx),
-            Msg::InstallSnapshot { term, snapshot } => {
-                self.on_install_snapshot(state, from, term, snapshot, cx);
+            Msg::InstallSnapshot { term, snapshot, chunk } => {
+                self.on_install_snapshot(state, from, term, (snapshot, chunk), cx);
             }
-            Msg::InstallSnapshotReply { term, match_index } => {
-                self.on_install_snapshot_reply(state, from, term, match_index, cx);
+            Msg::InstallSnapshotReply { term, match_index, partial } => {
+                self.on_install_snapshot_reply(state, from, term, (match_index, partial), cx);
             }
             Msg::PreVote(request) => self.on_pre_vote(state, from, &request, cx),
             Msg::PreVoteReply { next_term, granted: true, .. } => {
@@ -317,8 +323,7 @@ impl Protocol for Raft {
         match Timer::from(timer) {
             Timer::Election => self.on_election_timeout(state, cx),
             Timer::Heartbeat => self.on_heartbeat_timeout(state, cx),
-            // A command or the leader's snapshot may have left nothing to do.
-            Timer::Snapshot => self.take_snapshot(state, cx).unwrap_or(()),
+            Timer::Snapshot => self.on_snapshot_timeout(state, cx),
             Timer::Quorum => self.on_quorum_timeout(state, cx),
             Timer::Transfer => self.on_transfer_timeout(state, cx),
         }
@@ -345,7 +350,7 @@ impl Protocol for Raft {
     fn size(msg: &Msg) -> u64 {
         size_with(match msg {
             Msg::AppendEntries(request) => request.entries.as_ref().map_or(0, |it| it.len()),
-            Msg::InstallSnapshot { snapshot, .. } => snapshot.machine.items(),
+            Msg::InstallSnapshot { chunk, .. } => (chunk.end - chunk.start) as usize,
             _ => 0,
         })
     }
@@ -404,16 +409,6 @@ impl Protocol for Raft {
             );
         }
         warnings
-    }
-
-    fn bottleneck(params: &Params, demand: Demand) -> Option<String> {
-        let batch = Param::BATCH.get(params);
-        let limit = format!(
-            "messages overtake each other, and then `batch` lets {batch} of the requests pass in a round trip"
-        );
-        // The leader repeats its message with each request, so the fastest of many round trips counts.
-        warnings::unless_passing(batch, (demand.rate, demand.round_trip(0) * 2 / 5), &limit)
-            .filter(|_| demand.reorders())
     }
 
     /// Allows for some elections without a winner.

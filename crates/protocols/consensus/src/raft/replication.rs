@@ -2,8 +2,10 @@
 
 use super::log::{Entries, Index, Term};
 use super::notes::Note;
-use super::state::{Denial, Role, State};
+use super::snapshot::GRACE;
+use super::state::{Denial, Peer, Role, State};
 use super::{AppendEntries, AppendEntriesReply, AppendOutcome, Msg, Raft, Timer};
+use interleave_blocks::pacing::FEW;
 use interleave_blocks::quorum::bit;
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::Cx;
@@ -12,8 +14,11 @@ impl Raft {
     /// Leaders: sends a heartbeat.
     pub(super) fn on_heartbeat_timeout(&self, state: &mut State, cx: &mut Cx<'_, Raft>) {
         if state.is_leader() {
-            for peer in state.peers.iter_mut().filter(|peer| peer.denial == Denial::Recent) {
-                peer.denial = Denial::Lasting;
+            for peer in &mut state.peers {
+                peer.grace = peer.grace.saturating_sub(1);
+                if peer.denial == Denial::Recent {
+                    peer.denial = Denial::Lasting;
+                }
             }
             self.send_heartbeats(state, cx);
         }
@@ -24,7 +29,17 @@ impl Raft {
     pub(super) fn send_heartbeats(&self, state: &mut State, cx: &mut Cx<'_, Raft>) {
         let (mut slice, recipients) = (None, self.recipients(state));
         for to in cx.others().filter(|&to| recipients & bit(to) != 0) {
-            self.send_append_entries(state, to, &mut slice, cx);
+            let Peer { next_index, probing, .. } = state.peers[to.index()];
+            if next_index <= state.log.snapshot_index() {
+                self.repeat_snapshot(state, to, cx);
+            } else if probing
+                && self.batch.min((state.log.last_index() + 1).saturating_sub(next_index)) > FEW
+            {
+                // The last probe may still be on its way, and an empty one asks the same.
+                self.send_append_entries(state, to, &mut Some((next_index, None)), cx);
+            } else {
+                self.send_append_entries(state, to, &mut slice, cx);
+            }
         }
         cx.set_timer(Timer::Heartbeat, self.heartbeat_us, self.heartbeat_us);
     }
@@ -48,7 +63,7 @@ impl Raft {
         cx: &mut Cx<'_, Raft>,
     ) {
         if state.peers[to.index()].next_index <= state.log.snapshot_index() {
-            return self.send_snapshot(state, to, cx);
+            return self.send_snapshot(state, to, 0, cx);
         }
         let (log, round) = (&state.log, self.round(state, cx));
         let peer = &mut state.peers[to.index()];
@@ -278,6 +293,9 @@ impl Raft {
     ) {
         let peer = &mut state.peers[from.index()];
         peer.denial = Denial::None;
+        if peer.grace > 0 {
+            peer.grace = if peer.next_index > state.last_applied { 0 } else { GRACE };
+        }
         let news = match_index > peer.match_index;
         if news {
             peer.match_index = match_index;

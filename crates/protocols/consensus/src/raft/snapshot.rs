@@ -1,16 +1,21 @@
 //! Log compaction (§7): snapshots, and InstallSnapshot (Figure 13).
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use super::log::{Index, Snapshot, Term};
 use super::notes::Note;
 use super::state::State;
 use super::{Msg, Raft, Timer};
+use interleave_blocks::pacing::{FEW, PIECE};
 use interleave_model::types::{MILLISECOND, NodeId, Time};
 use interleave_sim::protocol::Cx;
 
 /// A server writes its snapshot in the background, so much later than it applies the entry.
 const WRITING_TIME: Time = MILLISECOND;
+
+/// For so many heartbeats without an answer, a leader keeps its log for a follower that catches up.
+pub(super) const GRACE: u8 = 20;
 
 impl Raft {
     /// Starts a snapshot if applying the entries after `before` has made one due.
@@ -19,6 +24,16 @@ impl Raft {
         if self.snapshot_every > 0 && before < due && due <= state.last_applied {
             cx.set_timer(Timer::Snapshot, WRITING_TIME, WRITING_TIME);
         }
+    }
+
+    /// Takes the snapshot that is due, unless a follower catches up from the last one. It would then need
+    /// the new one too, and might never reach the log.
+    pub(super) fn on_snapshot_timeout(&self, state: &mut State, cx: &mut Cx<'_, Raft>) {
+        if state.is_leader() && state.peers.iter().any(|peer| peer.grace > 0) {
+            return cx.set_timer(Timer::Snapshot, self.heartbeat_us, self.heartbeat_us);
+        }
+        // A command or the leader's snapshot may have left nothing to do.
+        let _ = self.take_snapshot(state, cx);
     }
 
     /// Replaces the applied entries by the state that they have produced.
@@ -40,12 +55,27 @@ impl Raft {
         Ok(())
     }
 
-    /// Leaders: sends the snapshot to a follower that needs entries which it has replaced. Until the
-    /// follower answers, each heartbeat repeats it.
-    pub(super) fn send_snapshot(&self, state: &mut State, to: NodeId, cx: &mut Cx<'_, Raft>) {
-        let Some(snapshot) = state.log.snapshot().cloned() else { return };
-        state.peers[to.index()].probing = true;
-        cx.send(to, Msg::InstallSnapshot { term: state.current_term, snapshot });
+    /// Leaders: sends a chunk of the snapshot to a follower that needs entries which it has replaced.
+    /// The next chunk waits for the answer.
+    pub(super) fn send_snapshot(
+        &self,
+        state: &mut State,
+        to: NodeId,
+        offset: u64,
+        cx: &mut Cx<'_, Raft>,
+    ) {
+        let rows = state.log.snapshot().map_or(0, |snapshot| rows(snapshot));
+        send_chunk(state, to, offset.min(rows)..rows.min(offset + PIECE), cx);
+    }
+
+    /// A heartbeat repeats a small snapshot. For a large one it sends an empty chunk, whose answer shows
+    /// whether the last chunk has arrived.
+    pub(super) fn repeat_snapshot(&self, state: &mut State, to: NodeId, cx: &mut Cx<'_, Raft>) {
+        let sent = state.peers[to.index()].sent_rows;
+        match state.log.snapshot().is_some_and(|snapshot| rows(snapshot) > FEW) {
+            true => send_chunk(state, to, sent..sent, cx),
+            false => self.send_snapshot(state, to, 0, cx),
+        }
     }
 
     /// InstallSnapshot RPC, receiver implementation.
@@ -54,20 +84,27 @@ impl Raft {
         state: &mut State,
         from: NodeId,
         term: Term,
-        snapshot: Rc<Snapshot>,
+        (snapshot, chunk): (Rc<Snapshot>, Range<u64>),
         cx: &mut Cx<'_, Raft>,
     ) {
-        let mut match_index = 0;
+        let (mut match_index, mut partial) = (0, None);
         if self.accept_leader(state, from, term, cx) {
             match_index = snapshot.last_index;
-            // A late snapshot must not take the state machine back.
-            if match_index > state.commit_index {
+        }
+        // A late snapshot must not take the state machine back.
+        if match_index > state.commit_index {
+            let before = if state.received.0 == match_index { state.received.1 } else { 0 };
+            let received = if chunk.start <= before { before.max(chunk.end) } else { before };
+            if received < rows(&snapshot) {
+                state.received = (match_index, received);
+                (match_index, partial) = (0, Some((chunk.end, received)));
+            } else {
                 state.log.compact(snapshot);
                 state.load_snapshot();
                 cx.report(Note::SnapshotInstalled, || [from.into(), match_index.into()]);
             }
         }
-        cx.send(from, Msg::InstallSnapshotReply { term: state.current_term, match_index });
+        cx.send(from, Msg::InstallSnapshotReply { term: state.current_term, match_index, partial });
     }
 
     /// InstallSnapshot RPC, results.
@@ -76,16 +113,36 @@ impl Raft {
         state: &mut State,
         from: NodeId,
         term: Term,
-        match_index: Index,
+        (match_index, partial): (Index, Option<(u64, u64)>),
         cx: &mut Cx<'_, Raft>,
     ) {
-        if self.awaits_reply(state, from, term, cx) {
-            self.count_answer(state, from);
-            // If the answer to each repetition led to the next snapshot, every heartbeat would add
-            // an endless exchange with a follower that is slower than the leader's compaction.
-            if match_index > state.peers[from.index()].match_index {
-                self.on_append_success(state, from, match_index, cx);
-            }
+        if !self.awaits_reply(state, from, term, cx) {
+            return;
+        }
+        self.count_answer(state, from);
+        let peer = &mut state.peers[from.index()];
+        // If the answer to each repetition led to the next snapshot, every heartbeat would add
+        // an endless exchange with a follower that is slower than the leader's compaction.
+        if match_index > peer.match_index {
+            peer.sent_rows = 0;
+            self.on_append_success(state, from, match_index, cx);
+        } else if let Some((answered, received)) = partial
+            && answered == peer.sent_rows
+            && peer.next_index <= state.log.snapshot_index()
+        {
+            peer.grace = GRACE;
+            self.send_snapshot(state, from, received, cx);
         }
     }
+}
+
+fn rows(snapshot: &Snapshot) -> u64 {
+    snapshot.machine.items() as u64
+}
+
+fn send_chunk(state: &mut State, to: NodeId, chunk: Range<u64>, cx: &mut Cx<'_, Raft>) {
+    let Some(snapshot) = state.log.snapshot().cloned() else { return };
+    let peer = &mut state.peers[to.index()];
+    (peer.probing, peer.sent_rows) = (true, chunk.end);
+    cx.send(to, Msg::InstallSnapshot { term: state.current_term, snapshot, chunk });
 }

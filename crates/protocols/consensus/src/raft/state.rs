@@ -4,7 +4,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::log::{Entry, Index, Log, Term};
-use super::messages::{RequestVote, Round};
+use super::messages::{AppendEntries, RequestVote, Round};
 use interleave_blocks::sessions::{Journal, Machine, Requests};
 use interleave_model::spec::KeyValueOp;
 use interleave_model::types::{NodeId, Time};
@@ -61,6 +61,10 @@ pub struct State {
     pub requests: Requests,
     /// Volatile: the state of the extensions.
     pub(super) extras: Extras,
+    /// Volatile, followers: the last index of the snapshot that is arriving, and how many of its rows have.
+    pub(super) received: (Index, u64),
+    /// Volatile, followers: the messages that have overtaken earlier ones.
+    pub(super) held: Option<Box<Held>>,
 }
 
 /// The volatile state that Figure 2 does not have. It keeps its default while the extensions are
@@ -87,6 +91,15 @@ impl Hash for Extras {
             (heard_at, pre_votes, answered, successor, reads).hash(hasher);
         }
     }
+}
+
+/// The messages that wait for earlier entries.
+#[derive(Clone, Debug, Hash)]
+pub(super) struct Held {
+    /// Since when none of them could be taken, on the monotonic clock.
+    pub since: Time,
+    /// By descending `prev_log_index`.
+    pub requests: Vec<AppendEntries>,
 }
 
 /// A leader's reads in its term. They are numbered from 1, and answered in that order.
@@ -136,6 +149,10 @@ pub struct Peer {
     pub probing: bool,
     /// Whether its refusals deny that it has the entries up to `match_index`.
     pub denial: Denial,
+    /// The end of the last chunk of a large snapshot that was sent to it.
+    pub sent_rows: u64,
+    /// While it catches up from such a snapshot: for how many more silent heartbeats the leader keeps its log.
+    pub grace: u8,
 }
 
 /// A refusal below `match_index` is usually just late. If it is still all that a follower says after a
@@ -154,7 +171,16 @@ pub enum Denial {
 impl Peer {
     /// A server of whose log the leader knows nothing yet.
     pub(super) fn unknown(next_index: Index) -> Peer {
-        Peer { next_index, match_index: 0, sent_commit: 0, probing: true, denial: Denial::None }
+        let denial = Denial::None;
+        Peer {
+            next_index,
+            match_index: 0,
+            sent_commit: 0,
+            probing: true,
+            denial,
+            sent_rows: 0,
+            grace: 0,
+        }
     }
 }
 
@@ -184,6 +210,8 @@ impl State {
             requests: Requests::default(),
             loaded: Unhashed(0),
             extras: Extras::default(),
+            received: (0, 0),
+            held: None,
         };
         state.load_snapshot();
         state

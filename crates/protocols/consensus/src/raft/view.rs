@@ -233,9 +233,9 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
             let term = field("last_included_term", "lastIncludedTerm", int(snapshot.last_term));
             worded(msg, false, vec![index, term])
         }
-        Msg::InstallSnapshotReply { match_index, .. } => {
+        Msg::InstallSnapshotReply { match_index, partial, .. } => {
             let fields = vec![field("match_index", "matchIndex", int(*match_index))];
-            worded(msg, *match_index == 0, fields)
+            worded(msg, *match_index == 0 && partial.is_none(), fields)
         }
         Msg::PreVoteReply { granted, .. } => {
             worded(msg, !granted, vec![field("vote_granted", "voteGranted", Value::Bool(*granted))])

@@ -3,24 +3,23 @@
 
 use std::rc::Rc;
 
-use super::history::{Transaction, Zxid};
+use super::history::{History, Transaction, Zxid};
 use super::info::Note;
-use super::state::{Leader, Phase, Role, State, Step};
+use super::state::{Leader, Link, Phase, Role, State, Step};
 use super::{Msg, Zab};
+use interleave_blocks::pacing::{FEW, PIECE};
 use interleave_blocks::quorum::bit;
 use interleave_blocks::sessions::redirect;
 use interleave_model::spec::KeyValueOp;
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::{Cx, Request};
 
-/// The maximum number of proposals that a heartbeat repeats to one follower.
-const REPEATED_MAX: usize = 32;
-
 impl Leader {
     /// Records how far a follower has got. Returns false for a message of another epoch.
     pub(super) fn acknowledge(&mut self, from: NodeId, stored: Zxid) -> bool {
         let is_current = self.epoch == Some(stored.epoch);
         let Some(link) = self.links.get_mut(&from).filter(|_| is_current) else { return false };
+        link.has_advanced |= link.stored < Some(stored.counter);
         link.stored = link.stored.max(Some(stored.counter));
         link.has_answered = true;
         self.heard |= bit(from);
@@ -65,12 +64,19 @@ impl Zab {
         &self,
         state: &mut State,
         from: NodeId,
-        stored: Zxid,
+        (stored, is_behind): (Zxid, bool),
         cx: &mut Cx<'_, Zab>,
     ) {
         if let Role::Leading(leader) = &mut state.role
             && leader.acknowledge(from, stored)
         {
+            // A follower that is far behind has stored a piece, and gets the next one.
+            if let Some(link) = leader.links.get_mut(&from)
+                && link.piece.take_if(|(sent, _)| stored >= *sent).is_some()
+                && is_behind
+            {
+                repeat_proposals((from, link), &state.history, stored, cx);
+            }
             self.commit(state, cx);
         }
     }
@@ -96,23 +102,37 @@ impl Zab {
     }
 
     /// Pings the followers. One that answers, but lacks proposals that are older than a heartbeat,
-    /// gets them again.
+    /// gets them again. If there are many and it advances, they are in a queue, and not lost.
     pub(super) fn send_heartbeats(&self, state: &mut State, cx: &mut Cx<'_, Zab>) {
         let Role::Leading(leader) = &mut state.role else { return };
         let last = state.history.end_of(state.current_epoch);
         let overdue = std::mem::replace(&mut leader.overdue, last.counter);
         for (&follower, link) in &mut leader.links {
             let Some(counter) = link.stored else { continue };
-            if std::mem::take(&mut link.has_answered) && counter < overdue {
-                cx.report(Note::ProposalRepeated, || [follower.into()]);
-                let missing = state.history.after(Zxid { counter, ..last });
-                for transaction in missing.take(REPEATED_MAX) {
-                    cx.send(follower, Msg::Propose(transaction.clone()));
-                }
+            let is_queued = std::mem::take(&mut link.has_advanced) && last.counter > counter + FEW;
+            if std::mem::take(&mut link.has_answered) && counter < overdue && !is_queued {
+                let stored = Zxid { counter, ..last };
+                repeat_proposals((follower, link), &state.history, stored, cx);
             }
             cx.send(follower, Msg::Ping { committed: Zxid { counter: leader.committed, ..last } });
         }
         self.reset_heartbeat(cx);
+    }
+}
+
+/// Sends a follower the next proposals after those that it has stored, unless many of them are on their way.
+fn repeat_proposals(
+    (follower, link): (NodeId, &mut Link),
+    history: &History,
+    stored: Zxid,
+    cx: &mut Cx<'_, Zab>,
+) {
+    let end = Zxid { counter: history.last().counter.min(stored.counter + PIECE), ..stored };
+    if end.counter <= stored.counter + FEW || link.takes_piece(stored, end) {
+        cx.report(Note::ProposalRepeated, || [follower.into()]);
+        for transaction in history.after(stored).take(PIECE as usize) {
+            cx.send(follower, Msg::Propose(transaction.clone()));
+        }
     }
 }
 
@@ -153,7 +173,8 @@ impl Zab {
         }
         if stored > before {
             cx.report(Note::Accepted, || [stored.into()]);
-            cx.send(follower.leader, Msg::Ack { stored });
+            let is_behind = follower.committed.counter > stored.counter + FEW;
+            cx.send(follower.leader, Msg::Ack { stored, is_behind });
             let committed = follower.committed;
             self.deliver(state, committed, cx);
         }

@@ -118,6 +118,13 @@ impl History {
         self.0.range(self.count_to(zxid), u64::MAX)
     }
 
+    /// Its first transactions.
+    pub(super) fn prefix(&self, len: u64) -> History {
+        let mut prefix = self.clone();
+        prefix.0.truncate(len);
+        prefix
+    }
+
     /// The length of the prefix that two histories share. Equal transactions have equal prefixes.
     pub(super) fn shared_with(&self, other: &History) -> u64 {
         let is_shared = |own: &Rc<Transaction>| {

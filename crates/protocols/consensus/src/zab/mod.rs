@@ -35,8 +35,9 @@
 //!   and lost messages are sent again after a heartbeat. Only a timeout ends a connection.
 //! - A server that looks for a leader joins one that says that it leads. ZooKeeper also waits until a
 //!   majority confirms this. Safety never depends on the election.
-//! - Histories travel whole, as in the paper. ZooKeeper sends a difference or a snapshot, and its
-//!   leader gives up if a follower has a later history.
+//! - The paper sends whole histories. Here, as in ZooKeeper, only what the receiver lacks travels, and a
+//!   follower that is far behind gets that in pieces. ZooKeeper's leader gives up if a follower has a
+//!   later history.
 //! - A leader gives up if a follower has promised a later epoch, so that this follower can join.
 //! - Reads are transactions too, so the service is linearizable. ZooKeeper answers reads at any
 //!   server, and they may be stale. Followers redirect clients instead of forwarding requests.
@@ -117,6 +118,8 @@ interleave_sim::messages! {
         NewEpoch {
             /// The leader's epoch.
             epoch: u64,
+            /// The end of its history.
+            last: Zxid,
         },
         /// Discovery: the promise, with the follower's history.
         AckEpoch(AckEpoch) as reply,
@@ -124,8 +127,12 @@ interleave_sim::messages! {
         NewLeader {
             /// The leader's epoch.
             epoch: u64,
-            /// The leader's history.
+            /// The leader's history, or its beginning if the follower is far behind.
             history: History,
+            /// The transactions up to this zxid do not travel, because the follower has them.
+            known: Zxid,
+            /// True if the follower must ask for more before it stores the history.
+            is_partial: bool,
         },
         /// Synchronization: the follower has stored the leader's history and epoch.
         AckLeader {
@@ -143,6 +150,8 @@ interleave_sim::messages! {
         Ack {
             /// That zxid.
             stored: Zxid,
+            /// True if it lacks many transactions that are committed.
+            is_behind: bool,
         } as reply,
         /// Broadcast: a majority has stored all transactions up to a zxid.
         Commit {
@@ -186,6 +195,10 @@ pub struct AckEpoch {
     pub current_epoch: u64,
     /// The follower's history.
     pub history: History,
+    /// The transactions up to this zxid do not travel, because the leader has them.
+    pub known: Zxid,
+    /// The end of what the follower has, with the pieces that the leader has sent so far.
+    pub received: Zxid,
 }
 
 interleave_sim::timers! {
@@ -255,15 +268,16 @@ impl Protocol for Zab {
             Msg::FollowerInfo { accepted_epoch } => {
                 self.on_follower_info(state, from, accepted_epoch, cx);
             }
-            Msg::NewEpoch { epoch } => self.on_new_epoch(state, from, epoch, cx),
+            Msg::NewEpoch { epoch, last } => self.on_new_epoch(state, from, (epoch, last), cx),
             Msg::AckEpoch(ack) => self.on_ack_epoch(state, from, ack, cx),
-            Msg::NewLeader { epoch, history } => {
-                self.on_new_leader(state, from, epoch, history, cx);
+            Msg::NewLeader { epoch, history, is_partial, .. } => {
+                self.on_new_leader(state, from, epoch, (history, is_partial), cx);
             }
             Msg::AckLeader { stored } => self.on_ack_leader(state, from, stored, cx),
             Msg::UpToDate { committed } => self.on_up_to_date(state, from, committed, cx),
             Msg::Propose(transaction) => self.on_propose(state, from, transaction, cx),
-            Msg::Ack { stored } | Msg::Pong { stored } => self.on_ack(state, from, stored, cx),
+            Msg::Ack { stored, is_behind } => self.on_ack(state, from, (stored, is_behind), cx),
+            Msg::Pong { stored } => self.on_ack(state, from, (stored, false), cx),
             Msg::Commit { committed } => self.on_commit(state, from, committed, cx),
             Msg::Ping { committed } => self.on_ping(state, from, committed, cx),
         }
@@ -294,8 +308,9 @@ impl Protocol for Zab {
     fn size(msg: &Msg) -> u64 {
         size_with(match msg {
             Msg::Propose(_) => 1,
-            Msg::AckEpoch(AckEpoch { history, .. }) | Msg::NewLeader { history, .. } => {
-                history.0.len() as usize
+            Msg::AckEpoch(AckEpoch { history, known, .. })
+            | Msg::NewLeader { history, known, .. } => {
+                (history.len() - history.count_to(*known)) as usize
             }
             _ => 0,
         })

@@ -11,6 +11,7 @@ use super::history::{History, Zxid};
 use super::info::Note;
 use super::state::{Leader, Link, Phase, Role, State, Step};
 use super::{AckEpoch, Msg, Timer, Zab};
+use interleave_blocks::pacing::{FEW, PIECE};
 use interleave_blocks::quorum::{bit, nodes};
 use interleave_blocks::sessions::Requests;
 use interleave_model::types::NodeId;
@@ -31,7 +32,7 @@ impl Zab {
             infos,
             epoch: None,
             promises: bit(state.me),
-            waiting: 0,
+            waiting: BTreeMap::new(),
             latest: (self.own_rank(state), state.history.clone()),
             links: BTreeMap::new(),
             heard: 0,
@@ -59,7 +60,7 @@ impl Zab {
             }
             Role::Leading(leader) => match leader.epoch {
                 Some(epoch) if accepted_epoch > epoch => self.look(state, cx),
-                Some(epoch) => cx.send(from, Msg::NewEpoch { epoch }),
+                Some(epoch) => cx.send(from, Msg::NewEpoch { epoch, last: state.history.last() }),
                 None => {
                     leader.infos.insert(from, accepted_epoch);
                     self.propose_epoch(state, cx);
@@ -80,7 +81,7 @@ impl Zab {
         state.accepted_epoch = epoch;
         cx.report(Note::EpochProposed, || [epoch.into()]);
         for &follower in leader.infos.keys() {
-            cx.send(follower, Msg::NewEpoch { epoch });
+            cx.send(follower, Msg::NewEpoch { epoch, last: state.history.last() });
         }
         self.reset_timeout(cx);
         self.select_history(state, cx);
@@ -93,17 +94,22 @@ impl Zab {
         ack: AckEpoch,
         cx: &mut Cx<'_, Zab>,
     ) {
-        let AckEpoch { epoch, is_promise, current_epoch, history } = ack;
+        let AckEpoch { epoch, is_promise, current_epoch, history, received, .. } = ack;
         let Role::Leading(leader) = &mut state.role else { return };
         if leader.epoch != Some(epoch) {
             return;
         }
         if leader.phase > Phase::Discovery {
-            leader.links.entry(from).or_default();
-            return cx.send(from, Msg::NewLeader { epoch, history: state.history.clone() });
+            let link = leader.links.entry(from).or_default();
+            let is_next = link.piece.is_some_and(|(sent, _)| received >= sent);
+            send_history((from, link), (epoch, &state.history), received, cx);
+            if is_next && leader.phase == Phase::Synchronization {
+                self.reset_timeout(cx);
+            }
+            return;
         }
 
-        leader.waiting |= bit(from);
+        leader.waiting.insert(from, received);
         if is_promise {
             leader.promises |= bit(from);
             let (rank, best) = (self.rank(from, current_epoch, &history), leader.latest.0);
@@ -124,9 +130,9 @@ impl Zab {
         let history = std::mem::take(&mut leader.latest.1);
         cx.report(Note::HistorySelected, || [owner.id.into(), owner.zxid.into()]);
         leader.phase = Phase::Synchronization;
-        for follower in nodes(leader.waiting) {
-            leader.links.insert(follower, Link::default());
-            cx.send(follower, Msg::NewLeader { epoch, history: history.clone() });
+        for (&follower, &received) in &leader.waiting {
+            let link = leader.links.entry(follower).or_default();
+            send_history((follower, link), (epoch, &history), received, cx);
         }
 
         (state.current_epoch, state.history, state.on_disk) = (epoch, history, None);
@@ -145,6 +151,8 @@ impl Zab {
         if !leader.acknowledge(from, stored) {
             return;
         }
+        // A follower with a new disk has less than it has once confirmed.
+        leader.links.entry(from).or_default().stored = Some(stored.counter);
         if leader.phase == Phase::Synchronization {
             return self.establish(state, cx);
         }
@@ -176,6 +184,22 @@ impl Zab {
     }
 }
 
+/// Sends a follower what it lacks of a history, or the next piece of that. The last piece needs to reach only
+/// the beginning of the epoch, because the follower gets the rest as proposals.
+fn send_history(
+    (follower, link): (NodeId, &mut Link),
+    (epoch, whole): (u64, &History),
+    known: Zxid,
+    cx: &mut Cx<'_, Zab>,
+) {
+    let shared = whole.count_to(known);
+    let history = whole.prefix(shared + PIECE);
+    if history.len() - shared <= FEW || link.takes_piece(known, history.last()) {
+        let is_partial = history.len() < whole.count_to(Zxid { epoch, counter: 0 });
+        cx.send(follower, Msg::NewLeader { epoch, history, known, is_partial });
+    }
+}
+
 /// The follower's steps.
 impl Zab {
     /// Sends the message of the present step, and again after a heartbeat.
@@ -184,11 +208,13 @@ impl Zab {
         let State { accepted_epoch: epoch, current_epoch, ref history, .. } = *state;
         let msg = match follower.step {
             Step::Connected => Msg::FollowerInfo { accepted_epoch: epoch },
-            Step::Promised { is_promise } => Msg::AckEpoch(AckEpoch {
+            Step::Promised { is_promise, known, received } => Msg::AckEpoch(AckEpoch {
                 epoch,
                 is_promise,
                 current_epoch,
                 history: history.clone(),
+                known,
+                received,
             }),
             Step::Stored => Msg::AckLeader { stored: history.end_of(epoch) },
             Step::Writing(_) | Step::Active => return,
@@ -203,7 +229,7 @@ impl Zab {
         &self,
         state: &mut State,
         from: NodeId,
-        epoch: u64,
+        (epoch, known): (u64, Zxid),
         cx: &mut Cx<'_, Zab>,
     ) {
         let Role::Following(follower) = &mut state.role else { return };
@@ -216,23 +242,33 @@ impl Zab {
             cx.report(Note::EpochPromised, || [epoch.into(), from.into()]);
         }
         state.accepted_epoch = epoch;
-        follower.step = Step::Promised { is_promise };
+        follower.step = Step::Promised { is_promise, known, received: state.history.last() };
         self.reset_timeout(cx);
         self.answer_leader(state, cx);
     }
 
-    /// Begins to write the leader's history to disk.
+    /// Begins to write the leader's history to disk, or asks for its next piece.
     pub(super) fn on_new_leader(
         &self,
         state: &mut State,
         from: NodeId,
         epoch: u64,
-        mut history: History,
+        (mut history, is_partial): (History, bool),
         cx: &mut Cx<'_, Zab>,
     ) {
         let Role::Following(follower) = &mut state.role else { return };
         let is_awaited = from == follower.leader && matches!(follower.step, Step::Promised { .. });
         if !is_awaited || epoch != state.accepted_epoch {
+            return;
+        }
+        if is_partial {
+            if let Step::Promised { received, .. } = &mut follower.step
+                && history.last() > *received
+            {
+                *received = history.last();
+                self.reset_timeout(cx);
+                self.answer_leader(state, cx);
+            }
             return;
         }
         // A message from an earlier connection must not undo proposals of the same leader.

@@ -102,8 +102,8 @@ pub(super) struct Follower {
 pub(super) enum Step {
     /// It waits for `NewEpoch`.
     Connected,
-    /// It waits for `NewLeader`.
-    Promised { is_promise: bool },
+    /// It waits for `NewLeader`. The leader's history ended at `known`, and it has `received` the pieces up to that.
+    Promised { is_promise: bool, known: Zxid, received: Zxid },
     /// It writes this history to disk.
     Writing(History),
     /// It waits for `UpToDate`.
@@ -121,8 +121,8 @@ pub(super) struct Leader {
     pub epoch: Option<u64>,
     /// The servers that have promised the epoch to this leader, a bit for each.
     pub promises: u64,
-    /// The other servers that wait for the history.
-    pub waiting: u64,
+    /// The other servers that wait for the history, each with the end of its own.
+    pub waiting: BTreeMap<NodeId, Zxid>,
     /// The latest history that they have reported, with the rank of its owner.
     pub latest: (Candidate, History),
     /// The followers that were sent a history, and so get all later proposals.
@@ -138,6 +138,9 @@ pub(super) struct Leader {
     pub requests: Requests,
 }
 
+/// A follower asks once in each heartbeat. After so many times, the piece that it waits for counts as lost.
+const ASKS_PER_PIECE: u8 = 3;
+
 /// What a leader knows of a follower.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 pub(super) struct Link {
@@ -145,6 +148,11 @@ pub(super) struct Link {
     pub stored: Option<u64>,
     /// True if it has answered since the last heartbeat.
     pub has_answered: bool,
+    /// True if it has stored more since then.
+    pub has_advanced: bool,
+    /// While it is far behind: the end of the piece that was sent last, and how often the follower has
+    /// shown since then that it lacks it.
+    pub piece: Option<(Zxid, u8)>,
 }
 
 impl State {
@@ -210,6 +218,22 @@ impl Election {
     pub fn supporters(&self, me: NodeId, vote: Candidate) -> u64 {
         let same = self.votes.iter().filter(|(_, other)| **other == vote);
         same.fold(bit(me), |servers, (&voter, _)| servers | bit(voter))
+    }
+}
+
+impl Link {
+    /// Returns true if the follower may be sent a large piece after `received`, which then ends at `end`.
+    /// Only one is on its way. It counts as lost when the follower has asked for it several more times.
+    pub fn takes_piece(&mut self, received: Zxid, end: Zxid) -> bool {
+        if let Some((sent, asked)) = &mut self.piece
+            && received < *sent
+            && *asked < ASKS_PER_PIECE
+        {
+            *asked += 1;
+            return false;
+        }
+        self.piece = Some((end, 0));
+        true
     }
 }
 

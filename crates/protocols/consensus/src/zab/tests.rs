@@ -37,10 +37,17 @@ fn leader() -> Lab<Zab> {
     vote_for_n3(&mut lab, N1, Stance::Looking);
     lab.timer(Timer::Finalize);
     lab.receive(N1, Msg::FollowerInfo { accepted_epoch: 0 });
-    let history = History::default();
+    let (history, known, received) = Default::default();
     lab.receive(
         N1,
-        Msg::AckEpoch(AckEpoch { epoch: 1, is_promise: true, current_epoch: 0, history }),
+        Msg::AckEpoch(AckEpoch {
+            epoch: 1,
+            is_promise: true,
+            current_epoch: 0,
+            history,
+            known,
+            received,
+        }),
     );
     lab.receive(N1, Msg::AckLeader { stored: zxid(1, 0) });
     assert!(lab.state.is_established());
@@ -49,10 +56,10 @@ fn leader() -> Lab<Zab> {
 
 /// Each message of a leader, with the steps of [`follower`] at which it is awaited.
 fn from_leader(epoch: u64) -> [(Msg, &'static [usize]); 6] {
-    let committed = zxid(epoch, 0);
+    let (committed, known) = (zxid(epoch, 0), Zxid::default());
     [
-        (Msg::NewEpoch { epoch }, &[0]),
-        (Msg::NewLeader { epoch, history: History::default() }, &[1]),
+        (Msg::NewEpoch { epoch, last: known }, &[0]),
+        (Msg::NewLeader { epoch, history: History::default(), known, is_partial: false }, &[1]),
         (Msg::UpToDate { committed }, &[3]),
         (Msg::Propose(transaction(zxid(epoch, 1), "put x 1")), &[1, 2, 3, 4]),
         (Msg::Commit { committed }, &[4]),
@@ -102,7 +109,7 @@ fn a_follower_takes_only_the_awaited_message_of_its_leader_and_epoch() {
 fn a_leader_commits_only_what_a_majority_has_stored() {
     let mut lab = leader();
     CLIENTS.iter().for_each(|client| drop(lab.request(*client, 1, "put x 1")));
-    let seen = lab.receive(N1, Msg::Ack { stored: zxid(1, 1) });
+    let seen = lab.receive(N1, Msg::Ack { stored: zxid(1, 1), is_behind: false });
     assert!(matches!(seen.sent[..], [(N1, Msg::Commit { committed })] if committed == zxid(1, 1)));
     assert_eq!((seen.answers.len(), lab.state.delivered), (1, 1));
 
@@ -141,7 +148,8 @@ fn a_failed_comparison_changes_nothing() {
 fn messages_grow_with_their_transactions() {
     let mut history = History::default();
     (1..=3).for_each(|counter| history.0.push(transaction(zxid(1, counter), "get x")));
-    assert_eq!(Zab::size(&Msg::NewLeader { epoch: 1, history }), size_with(3));
+    let difference = Msg::NewLeader { epoch: 1, history, known: zxid(1, 1), is_partial: false };
+    assert_eq!(Zab::size(&difference), size_with(2));
     assert_eq!(Zab::size(&Msg::Propose(transaction(zxid(1, 1), "get x"))), size_with(1));
 }
 

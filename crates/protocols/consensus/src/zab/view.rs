@@ -123,18 +123,18 @@ pub(super) fn message(msg: &Msg, summary: String) -> MessageView {
         Msg::FollowerInfo { accepted_epoch } => {
             vec![field("accepted_epoch", "f.p", *accepted_epoch)]
         }
-        Msg::NewEpoch { epoch } => vec![epoch_of(epoch)],
-        Msg::AckEpoch(AckEpoch { epoch, is_promise, current_epoch, history }) => vec![
+        Msg::NewEpoch { epoch, .. } => vec![epoch_of(epoch)],
+        Msg::AckEpoch(AckEpoch { epoch, is_promise, current_epoch, history, .. }) => vec![
             epoch_of(epoch),
             field("promise", "first answer to this epoch", if *is_promise { "yes" } else { "no" }),
             field("current_epoch", "f.a", *current_epoch),
             end_of(history),
         ],
-        Msg::NewLeader { epoch, history } => vec![epoch_of(epoch), end_of(history)],
+        Msg::NewLeader { epoch, history, .. } => vec![epoch_of(epoch), end_of(history)],
         Msg::Propose(transaction) => {
             vec![field("zxid", "z", transaction.zxid), field("change", "v", transaction.short())]
         }
-        Msg::AckLeader { stored } | Msg::Ack { stored } | Msg::Pong { stored } => {
+        Msg::AckLeader { stored } | Msg::Ack { stored, .. } | Msg::Pong { stored } => {
             vec![field("stored", "z", *stored)]
         }
         Msg::UpToDate { committed } | Msg::Commit { committed } | Msg::Ping { committed } => {

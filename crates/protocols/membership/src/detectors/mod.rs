@@ -50,6 +50,7 @@ use interleave_model::spec::Nothing;
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Arrangement, Board, Card, MessageView, NodeView, Panel, Value};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::declare::Unhashed;
 use interleave_sim::info::{Info, Knob, Params};
@@ -146,6 +147,7 @@ impl Protocol for Detectors {
         Need::one_of(Param::WINDOW.name, Param::ACCRUAL.name, &["phi"]),
         Need::one_of(Param::DEVIATION.name, Param::ACCRUAL.name, &["phi"]),
     ];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
     type State = State;
     type Msg = Heartbeat;
     type Service = Nothing;
@@ -304,13 +306,6 @@ impl Protocol for Detectors {
     fn replaceable(_params: &Params) -> &'static [&'static str] {
         &["monitor", "sender"]
     }
-
-    /// A low threshold accepts mistakes, the more the wider the delays vary.
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        let jitter = demand.network.delay.longest();
-        !Param::ACCRUAL.get(params)
-            || 8 * jitter < Param::THRESHOLD.get(params) * Param::DEVIATION.get(params) * 2
-    }
 }
 
 impl Detectors {
@@ -399,4 +394,15 @@ impl Detectors {
         let news = News { number, at: cx.clock(), spread };
         state.journal.heard(from, news, (!started).then_some(before), self.interval_us);
     }
+}
+
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    let jitter = demand.network.delay.longest();
+    let is_low = 4 * jitter >= Param::THRESHOLD.get(params) * Param::DEVIATION.get(params);
+    (is_low && Param::ACCRUAL.get(params)).then(|| {
+        "the delays on this network can vary more than `deviation` expects, so the monitor may \
+         suspect servers that work."
+            .to_string()
+    })
 }

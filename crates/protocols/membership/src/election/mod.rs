@@ -49,6 +49,7 @@ use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::declare::Unhashed;
@@ -173,6 +174,9 @@ impl Protocol for Election {
         Need::one_of(Flaw::SmallerPassedOn.id(), Param::RING.name, &["ring"]),
         Need::one_of(Param::ANSWER.name, Param::RING.name, &["bully"]),
     ];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.beyond_repair(
+        "a server that was removed from the ring stays out until a command puts it back",
+    );
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

@@ -49,6 +49,7 @@ pub use properties::Seen;
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel};
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::command::FreshCommand;
@@ -151,6 +152,10 @@ impl Protocol for Gossip {
         Some(FreshCommand::new(NodeId(0), &["publish"], &[Note::Learned.id()]));
     const NEEDS: &'static [Need] =
         &[Need::one_of(Param::LOSE_INTEREST.name, Param::STYLE.name, &["rumour"])];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.beyond_repair(
+        "a rumour can die out before every server has heard it. Only anti-entropy \
+         reaches them all",
+    );
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

@@ -50,11 +50,12 @@ use service::LockService;
 use storage::Storage;
 use worker::Worker;
 
-use interleave_blocks::warnings::unless_longer;
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::command::FreshCommand;
@@ -156,6 +157,10 @@ impl Protocol for Locks {
     const SENT_ONCE: &'static [&'static str] = &["Read", "Write"];
     const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[Property::NoLostUpdate.id()]);
     const NEEDS: &'static [Need] = &[Need::on(Param::REST.name, Param::SPONTANEOUS.name)];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution).beyond_repair(
+        "work that outlasts its `lease` is given up or fenced off, however often it is \
+         tried",
+    );
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -346,11 +351,16 @@ impl Protocol for Locks {
     fn replaceable(_params: &Params) -> &'static [&'static str] {
         &["worker", "waiter"]
     }
+}
 
-    /// A holder gets its lease, reads, works, writes and releases it.
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        let round_trip = demand.network.round_trip();
-        let update = Param::WORK.get(params).1 + 3 * round_trip;
-        update < Param::LEASE.get(params) && round_trip < Param::AGAIN.get(params)
-    }
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    let round_trip = demand.network.round_trip();
+    let named = |param: interleave_sim::keys::Duration| (param.name, param.get(params));
+    // A holder gets its lease, reads, works, writes and releases it.
+    let update = Param::WORK.get(params).1 + 3 * round_trip;
+    let update = ("the longest `work` plus three round trips", update);
+    let early = "requests are repeated before their answers can arrive";
+    unless_longer(named(Param::LEASE), update, "some leases end before their workers have written")
+        .or_else(|| unless_longer(named(Param::AGAIN), (ROUND_TRIP, round_trip), early))
 }

@@ -25,9 +25,9 @@
 //! and does not wait until it has. `restart_trusted` takes over with old files after a restart.
 //!
 //! ## What is left out
-//! Clients: the active server writes by itself. A copy is always the whole history, where DRBD
-//! sends blocks and keeps a map of those that differ. A server whose power was cut stays off until
-//! it is restarted.
+//! Clients: the active server writes by itself. Writes have no contents, so a copy describes the whole
+//! history with a row for each series of them. DRBD sends blocks, and keeps a map of those that differ.
+//! A server whose power was cut stays off until it is restarted.
 //!
 //! ## Reference
 //! Pacemaker Explained, *Fencing*, and the DRBD User's Guide, *Split brain*. With the witness:
@@ -245,7 +245,7 @@ impl Protocol for SplitBrain {
 
     fn size(msg: &Msg) -> u64 {
         size_with(match msg {
-            Msg::Copy(copy) => copy.log.len() as usize,
+            Msg::Copy(copy) => copy.log.series(),
             _ => 0,
         })
     }

@@ -59,6 +59,7 @@ use interleave_model::spec::Nothing;
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::declare::Unhashed;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::load::size_with;
@@ -181,6 +182,10 @@ impl Protocol for Swim {
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TOPICS: &'static [&'static str] = &["opinion", "probing", "helper", "objections"];
     const ALARMS: &'static [&'static str] = &[Note::NoAnswer.id(), Note::Suspected.id()];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution).beyond_repair(
+        "members that have declared each other dead exchange no more messages, until \
+         one joins again",
+    );
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -333,10 +338,6 @@ impl Protocol for Swim {
 
     fn replaceable(_params: &Params) -> &'static [&'static str] {
         &["member"]
-    }
-
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        demand.network.round_trip() < Param::ANSWER.get(params)
     }
 }
 
@@ -596,4 +597,14 @@ fn some_of(mut members: Vec<NodeId>, count: usize, cx: &mut Cx<'_, Swim>) -> Vec
     }
     members.truncate(count);
     members
+}
+
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    let time = (Param::ANSWER.name, Param::ANSWER.get(params));
+    unless_longer(
+        time,
+        (ROUND_TRIP, demand.network.round_trip()),
+        "members ask others to probe a member that answers",
+    )
 }

@@ -75,6 +75,7 @@ use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Board, Card, MessageView, NodeView, Panel};
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::command::FreshCommand;
@@ -157,6 +158,9 @@ impl Protocol for Chord {
         Need::one_of(Flaw::OpenInterval.id(), Param::CENTRAL_ROUTING.name, &["fingers"]),
         Need::one_of(Param::SUCCESSORS.name, Param::CENTRAL_ROUTING.name, &["fingers"]),
     ];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.beyond_repair(
+        "stabilization cannot join a ring that has split, or restore one without members",
+    );
     type State = State;
     type Msg = Msg;
     type Service = Nothing;

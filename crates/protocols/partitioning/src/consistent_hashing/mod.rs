@@ -110,10 +110,12 @@ use tables::Tables;
 
 use interleave_blocks::placement::ring::{Ring, Token, place};
 use interleave_blocks::placement::{Placement, Scheme, Server};
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
 use interleave_model::spec::{KeyValue, KeyValueOp, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Span, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::action::Action;
 use interleave_sim::command::Command;
@@ -251,6 +253,7 @@ impl Protocol for ConsistentHashing {
         Need::one_of(Flaw::TokensCollide.id(), Param::PLACEMENT.name, &["ring"]),
         Need::one_of(Param::TOKENS.name, Param::PLACEMENT.name, &["ring", "bounded"]),
     ];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -288,8 +291,8 @@ impl Protocol for ConsistentHashing {
         let held = self.start().held[me.index()].iter().map(|place| &all[*place]);
         let keys = Keys::with_entry(held, &Entry { version: Version::FIRST, ..Entry::default() });
         let intent = Intent { member: layout.membership.has(me.0), weight: 1 };
-        let (disk, pending, outboxes, peers, journal) = Default::default();
-        State { me, disk, layout, keys, intent, pending, outboxes, peers, journal }
+        let (disk, pending, budget, outboxes, peers, journal) = Default::default();
+        State { me, disk, layout, keys, intent, pending, budget, outboxes, peers, journal }
     }
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
@@ -307,9 +310,9 @@ impl Protocol for ConsistentHashing {
     /// The membership, the keys and the server's intent are on stable storage.
     fn on_crash(&self, old: &State, me: NodeId) -> State {
         let (layout, keys, intent) = (old.layout.clone(), old.keys.clone(), old.intent);
-        let (pending, outboxes, peers) = Default::default();
+        let (pending, budget, outboxes, peers) = Default::default();
         let (disk, journal) = (old.disk, old.journal.clone());
-        State { me, disk, layout, keys, intent, pending, outboxes, peers, journal }
+        State { me, disk, layout, keys, intent, pending, budget, outboxes, peers, journal }
     }
 
     /// The operator gives a new disk the server's intent, and the first servers as membership 0.
@@ -469,8 +472,14 @@ impl Protocol for ConsistentHashing {
     fn tolerates_action(_params: &Params, action: &Action) -> bool {
         !matches!(action, Action::Wipe(_))
     }
+}
 
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        demand.network.round_trip() < Param::REPORT.get(params)
-    }
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    let time = (Param::REPORT.name, Param::REPORT.get(params));
+    unless_longer(
+        time,
+        (ROUND_TRIP, demand.network.round_trip()),
+        "writes are repeated before their answers can arrive",
+    )
 }

@@ -93,11 +93,15 @@ impl ConsistentHashing {
         answer_all(state, cx);
     }
 
-    /// Sends again what was not answered since the timer last went off.
+    /// Sends again what was not answered since the timer last went off, as far as the budget allows.
     pub(super) fn replicate_again(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        for pending in state.pending.iter().filter(|pending| pending.waited) {
-            replicate(state, pending, cx);
+        let mut budget = state.budget;
+        for (ahead, pending) in state.pending.iter().enumerate() {
+            if pending.waited && budget.allows(ahead) {
+                replicate(state, pending, cx);
+            }
         }
+        state.budget = budget;
         state.pending.iter_mut().for_each(|pending| pending.waited = true);
     }
 }
@@ -117,7 +121,9 @@ fn answer_all(state: &mut State, cx: &mut Cx<'_, ConsistentHashing>) {
     if !state.pending.iter().any(ready) {
         return;
     }
+    let open = state.pending.len();
     for pending in state.pending.extract_if(.., |pending| ready(pending)) {
+        state.budget.earn(open);
         cx.report(Note::Acknowledged, || [pending.key.name.clone().into()]);
         state.journal.acknowledged.push((pending.key, pending.version));
         cx.reply(pending.request.client, pending.request.number, Answer::Done(pending.answer));

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::disks::Disk;
 use super::keys::{Entry, Key, Keys, Version};
 use super::membership::{Layout, Membership};
+use interleave_blocks::pacing::Budget;
 use interleave_model::spec::{KeyValueOp, KeyValueOut};
 use interleave_model::types::{NodeId, Time};
 use interleave_sim::chunks::Chunks;
@@ -27,6 +28,8 @@ pub struct State {
     pub intent: Intent,
     /// Requests that wait until every holder of the key has answered.
     pub pending: Vec<Pending>,
+    /// Volatile: how many of them it may repeat.
+    pub budget: Budget,
     /// Keys that it has to hand over.
     pub outboxes: Vec<Outbox>,
     /// What the manager knows of the other servers. Only the manager has entries.

@@ -91,13 +91,14 @@ use properties::Past;
 use state::{Directory, Outgoing, Router, Shard, State};
 use table::Table;
 
+use interleave_blocks::warnings::unless_longer;
 use interleave_model::spec::{Records, RecordsOp, Service, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
-use interleave_sim::declare::Unhashed;
 use interleave_sim::info::{Info, Knob, Params, StagePart};
 use interleave_sim::load::Arrival;
 use interleave_sim::load::size_with;
@@ -159,7 +160,8 @@ impl Sharding {
 
 impl Router {
     fn new(map: Option<Map>) -> Router {
-        Router { map, pending: BTreeMap::new(), answered: None, costs: Unhashed::default() }
+        let (budget, costs) = Default::default();
+        Router { map, pending: BTreeMap::new(), answered: None, budget, costs }
     }
 }
 
@@ -177,6 +179,7 @@ impl Protocol for Sharding {
         Need::one_of(Flaw::IndexWithoutVersions.id(), Param::GLOBAL_INDEX.name, &["global"]),
         Need::load(Param::TRAFFIC.name),
     ];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
     type State = State;
     type Msg = Msg;
     type Service = Records;
@@ -257,7 +260,7 @@ impl Protocol for Sharding {
 
     fn on_timer_for(&self, state: &mut State, _timer: TimerTag, client: u64, cx: &mut Cx<'_>) {
         if let State::Router(router) = state {
-            self.route(router, NodeId(client as u32), cx);
+            self.on_request_timeout(router, NodeId(client as u32), cx);
         }
     }
 
@@ -363,9 +366,15 @@ impl Protocol for Sharding {
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
         self.unfinished(servers)
     }
+}
 
-    /// The router may have to ask the directory first.
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        2 * demand.network.round_trip() < Param::RETRY.get(params)
-    }
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    // The router may have to ask the directory first.
+    let time = (Param::RETRY.name, Param::RETRY.get(params));
+    unless_longer(
+        time,
+        ("two round trips", 2 * demand.network.round_trip()),
+        "the router repeats requests that are in progress",
+    )
 }

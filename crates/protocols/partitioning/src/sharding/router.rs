@@ -8,6 +8,7 @@ use super::map::{Map, Place, Scheme, Span, Spans};
 use super::messages::{Msg, Ticket, Timer};
 use super::state::{Cost, Pending, Router};
 use super::{Cx, DIRECTORY, Sharding};
+use interleave_blocks::pacing::{FEW, Timeouts};
 use interleave_blocks::phrases::counted;
 use interleave_blocks::quorum::bit;
 use interleave_model::spec::{
@@ -38,7 +39,8 @@ impl Sharding {
 
     pub(super) fn accept(&self, router: &mut Router, request: Request<RecordsOp>, cx: &mut Cx<'_>) {
         let Request { client, number, op } = request;
-        if router.pending.get(&client).is_some_and(|pending| pending.number >= number) {
+        if let Some(pending) = router.pending.get_mut(&client).filter(|it| it.number >= number) {
+            pending.timeouts = Timeouts::default();
             return;
         }
         let unread = match (&op, self.scheme) {
@@ -54,14 +56,29 @@ impl Sharding {
             needs_map: false,
             unread: Spans::of(unread),
             found: Vec::new(),
+            timeouts: Timeouts::default(),
             cost: Unhashed(Cost { began_at: cx.true_time(), ..Cost::default() }),
         };
         router.pending.insert(client, pending);
         self.route(router, client, cx);
     }
 
+    /// Repeats a request as far as the budget allows, and forgets one that its client has abandoned.
+    pub(super) fn on_request_timeout(&self, router: &mut Router, client: NodeId, cx: &mut Cx<'_>) {
+        let ahead = router.pending.range(..client).take(FEW as usize).count();
+        let Some(pending) = router.pending.get_mut(&client) else { return };
+        pending.timeouts.add();
+        if pending.timeouts.is_abandoned() {
+            router.pending.remove(&client);
+        } else if router.budget.allows(ahead) {
+            self.route(router, client, cx);
+        } else {
+            cx.set_timer_for(Timer::Request, client.0.into(), self.retry_us);
+        }
+    }
+
     /// Sends what the request of a client still needs, for the first time or again.
-    pub(super) fn route(&self, router: &mut Router, client: NodeId, cx: &mut Cx<'_>) {
+    fn route(&self, router: &mut Router, client: NodeId, cx: &mut Cx<'_>) {
         let Some(pending) = router.pending.get_mut(&client) else { return };
         let ticket = Ticket { client, number: pending.number };
         cx.set_timer_for(Timer::Request, client.0.into(), self.retry_us);
@@ -182,6 +199,7 @@ impl Router {
     }
 
     fn finish(&mut self, ticket: Ticket, out: RecordsOut, cx: &mut Cx<'_>) {
+        self.budget.earn(self.pending.len());
         let Some(Pending { op, cost, .. }) = self.close(ticket, cx) else { return };
         cx.reply(ticket.client, ticket.number, Answer::Done(out));
 

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use super::map::{Map, Place, Span, Spans};
 use super::messages::{Batch, Move, Receipt, Row, Ticket};
 use super::table::Table;
+use interleave_blocks::pacing::{Budget, Timeouts};
 use interleave_model::spec::{Listing, Query, RecordsOp};
 use interleave_model::types::{NodeId, Time};
 use interleave_sim::declare::Unhashed;
@@ -29,6 +30,7 @@ pub struct Router {
     pub pending: BTreeMap<NodeId, Pending>,
     /// The latest query that it answered, for the properties.
     pub answered: Option<(Ticket, Query, Listing)>,
+    pub budget: Budget,
     pub costs: Unhashed<Costs>,
 }
 
@@ -44,6 +46,7 @@ pub struct Pending {
     pub unread: Spans,
     /// What it has found so far.
     pub found: Vec<(Rc<str>, Rc<str>)>,
+    pub timeouts: Timeouts,
     pub cost: Unhashed<Cost>,
 }
 

@@ -52,12 +52,14 @@ pub use properties::Monitor;
 
 use interleave_blocks::answers::answers;
 use interleave_blocks::copies::Recent;
+use interleave_blocks::pacing::{Budget, Timeouts};
 use interleave_blocks::quorum::{bit, majority};
 use interleave_blocks::sessions::{Sessions, Status};
+use interleave_blocks::warnings::unless_faster;
 use interleave_model::spec::{MultiValue, MultiValueOp, MultiValueOut};
 use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
-use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::chunks::Chunks;
 use interleave_sim::declare::Unhashed;
 use interleave_sim::info::{Info, Params};
@@ -103,6 +105,7 @@ pub struct State {
     sessions: Sessions<()>,
     /// The operations in progress, at most one for each client.
     running: Vec<Operation>,
+    budget: Budget,
     ended: Ended,
     recent: Unhashed<Recent>,
 }
@@ -124,6 +127,7 @@ pub struct Operation {
     answered: u64,
     /// True until the first timeout, if the timer was already running for another operation.
     is_fresh: bool,
+    timeouts: Timeouts,
     began: Unhashed<Time>,
 }
 
@@ -164,6 +168,9 @@ impl Protocol for AtomicRegister {
     const SENT_ONCE: &'static [&'static str] = &["Ask", "Store"];
     const TOPICS: &'static [&'static str] = &["value", "round", "member", "version"];
     const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
+    const EXCEPTIONS: Exceptions = Exceptions::NONE
+        .caution(|_, demand| unless_faster(AGAIN_US, 2 * demand.network.round_trip(), "requests"))
+        .round_trips(3);
     type State = State;
     type Msg = Msg;
     type Service = MultiValue;
@@ -184,6 +191,7 @@ impl Protocol for AtomicRegister {
             begun: 0,
             sessions: Sessions::default(),
             running: Vec::new(),
+            budget: Budget::default(),
             ended: Ended::default(),
             recent: Unhashed::default(),
         }
@@ -243,6 +251,7 @@ impl Protocol for AtomicRegister {
             storing: false,
             answered,
             is_fresh,
+            timeouts: Timeouts::default(),
             began,
         };
         if self.version_not_asked && operation.write.is_some() {
@@ -325,10 +334,6 @@ impl Protocol for AtomicRegister {
     fn replaceable(_params: &Params) -> &'static [&'static str] {
         &["replica"]
     }
-
-    fn allows_calm(_params: &Params, demand: Demand) -> bool {
-        2 * demand.network.round_trip() < AGAIN_US
-    }
 }
 
 impl AtomicRegister {
@@ -373,6 +378,7 @@ impl AtomicRegister {
             state.recent.read(&operation.key, *operation.began, operation.answered);
         }
         if operation.storing || reads && self.no_write_back {
+            state.budget.earn(state.running.len());
             return state.end(place, cx);
         }
         if let Some(value) = &operation.write {
@@ -410,10 +416,13 @@ impl State {
         self.copies.get(key).cloned().unwrap_or_default()
     }
 
-    /// Repeats the messages to servers that have not answered: messages may have been lost.
+    /// Repeats the messages to servers that have not answered: messages may have been lost. Ending an
+    /// abandoned operation is as safe as a crash.
     fn ask_again(&mut self, cx: &mut Cx<'_, AtomicRegister>) {
-        for operation in &mut self.running {
-            if !std::mem::take(&mut operation.is_fresh) {
+        self.running.retain(|operation| !operation.timeouts.is_abandoned());
+        for (ahead, operation) in self.running.iter_mut().enumerate() {
+            operation.timeouts.add();
+            if !std::mem::take(&mut operation.is_fresh) && self.budget.allows(ahead) {
                 operation.send(cx);
             }
         }

@@ -57,10 +57,11 @@ pub use types::{Document, Letter, Stamp, Update};
 use interleave_blocks::channel::{Channels, Packet};
 use interleave_blocks::holdback::HoldBack;
 use interleave_blocks::siblings::Seen;
+use interleave_blocks::warnings::unless_faster;
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark, Value};
-use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::chunks::Chunks;
 use interleave_sim::command::FreshCommand;
@@ -153,6 +154,8 @@ impl Protocol for Crdt {
     ];
     const TOPICS: &'static [&'static str] =
         &["text", "total", "tags", "title", "kept", "waiting", "counts", "additions"];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE
+        .caution(|_, demand| unless_faster(AGAIN_US, demand.network.round_trip(), "updates"));
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -300,10 +303,6 @@ impl Protocol for Crdt {
         verdicts: &mut Verdicts,
     ) {
         monitor.observe(servers, node, verdicts);
-    }
-
-    fn allows_calm(_params: &Params, demand: Demand) -> bool {
-        demand.network.round_trip() < AGAIN_US
     }
 }
 

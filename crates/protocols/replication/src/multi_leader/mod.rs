@@ -56,10 +56,11 @@ pub use properties::Monitor;
 use crate::stamps::clock_line;
 use interleave_blocks::channel::{Channels, Packet};
 use interleave_blocks::siblings::{Dot, Siblings};
+use interleave_blocks::warnings::unless_faster;
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Board, Card, MessageView, NodeView, Panel, Value};
-use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::chunks::Chunks;
 use interleave_sim::command::Command;
 use interleave_sim::command::FreshCommand;
@@ -203,6 +204,8 @@ impl Protocol for MultiLeader {
         "merged",
         "transformed",
     ];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE
+        .caution(|_, demand| unless_faster(AGAIN_US, demand.network.round_trip(), "edits"));
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -373,10 +376,6 @@ impl Protocol for MultiLeader {
 
     fn replaceable(_params: &Params) -> &'static [&'static str] {
         &["site"]
-    }
-
-    fn allows_calm(_params: &Params, demand: Demand) -> bool {
-        demand.network.round_trip() < AGAIN_US
     }
 }
 

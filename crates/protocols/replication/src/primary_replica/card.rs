@@ -109,6 +109,7 @@ pub(super) fn words(msg: &Msg) -> String {
         Msg::Diverged { .. } => "I lack earlier writes".to_string(),
         Msg::TakeOver { epoch, .. } => format!("may I lead epoch {epoch}?"),
         Msg::Agree { more: None, .. } => "agreed".to_string(),
+        Msg::Agree { more: Some(more), .. } if more.is_partial => "first take these".to_string(),
         Msg::Agree { more: Some(_), .. } => "agreed, take my log".to_string(),
         Msg::Outdated { epoch } => format!("epoch {epoch} has begun"),
     }

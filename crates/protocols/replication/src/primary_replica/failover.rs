@@ -1,9 +1,9 @@
 //! Failover: a replica becomes the primary of a new epoch.
 
 use super::info::Note;
-use super::log::{Log, Position};
+use super::log::{BATCH, Position};
 use super::state::{Role, State};
-use super::{Msg, PrimaryReplica, Timer};
+use super::{More, Msg, PrimaryReplica, Timer};
 use interleave_blocks::quorum::{bit, majority};
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::Cx;
@@ -77,7 +77,12 @@ impl PrimaryReplica {
         }
         self.follow(state, epoch, cx);
         self.be_patient(state, cx);
-        let more = (state.log.position() > position).then(|| state.log.clone());
+        let more = (state.log.position() > position).then(|| {
+            let known = state.log.common(&[position]);
+            let is_partial = known == position.1 && known + BATCH < state.log.len();
+            let log = if is_partial { state.log.prefix(known + BATCH) } else { state.log.clone() };
+            More { log, known, is_partial }
+        });
         cx.report(Note::Agreed, || [from.into(), epoch.into()]);
         cx.send(from, Msg::Agree { epoch, more });
     }
@@ -87,18 +92,26 @@ impl PrimaryReplica {
         state: &mut State,
         from: NodeId,
         epoch: u64,
-        more: Option<Log>,
+        more: Option<More>,
         cx: &mut Cx<'_, Self>,
     ) {
         if epoch != state.epoch || state.role != Role::Candidate {
             return;
         }
-        let knows_more = |log: &Log| log.position() > state.log.position();
-        if let Some(log) = more.filter(knows_more).filter(|_| !self.lagging_promoted) {
+        let is_partial =
+            more.as_ref().is_some_and(|more| more.is_partial) && !self.lagging_promoted;
+        let knows_more = |more: &More| more.log.position() > state.log.position();
+        if let Some(More { log, .. }) = more.filter(knows_more).filter(|_| !self.lagging_promoted) {
             cx.report(Note::MissingWritesFetched, || [from.into(), log.len().into()]);
             let common = state.log.common(&log.ends());
             self.discard(state, common, cx);
             log.range(common, log.len()).for_each(|entry| state.log.push(entry.clone()));
+        }
+        if is_partial {
+            let primary = state.primary;
+            self.take_over(state, cx);
+            state.primary = primary;
+            return;
         }
         state.agreed |= bit(from);
         self.count(state, cx);

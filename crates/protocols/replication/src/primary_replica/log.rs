@@ -5,8 +5,8 @@ use std::rc::Rc;
 use interleave_blocks::sessions::Command;
 use interleave_sim::chunks::Chunks;
 
-/// The maximum number of entries in a message to a replica that may not be listening.
-const BATCH: u64 = 64;
+/// The number of missing entries that a server gets at a time.
+pub(super) const BATCH: u64 = 64;
 
 /// A write, with the epoch of the primary that received it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -66,6 +66,13 @@ impl Log {
     /// Adds an entry at the end.
     pub fn push(&mut self, entry: Entry) {
         self.0.push(entry);
+    }
+
+    /// A copy of the first `count` entries.
+    pub(super) fn prefix(&self, count: u64) -> Log {
+        let mut prefix = self.clone();
+        prefix.keep(count);
+        prefix
     }
 
     /// Keeps only the first `count` entries.

@@ -74,6 +74,7 @@ use interleave_blocks::warnings::{self, ROUND_TRIP};
 use interleave_model::spec::{Consistency, KeyValue, KeyValueOp, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Span, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
@@ -140,6 +141,8 @@ interleave_sim::messages! {
         Diverged {
             /// The primary's epoch.
             epoch: u64,
+            /// The number of that write.
+            after: u64,
             /// The last entry of each epoch in the replica's log.
             ends: Rc<[Position]>,
         } as reply,
@@ -155,7 +158,7 @@ interleave_sim::messages! {
             /// The new epoch.
             epoch: u64,
             /// The sender's log, if it is more up to date than the candidate's.
-            more: Option<Log>,
+            more: Option<More>,
         } as reply,
         /// A later epoch has begun.
         Outdated {
@@ -163,6 +166,18 @@ interleave_sim::messages! {
             epoch: u64,
         } as reply,
     }
+}
+
+/// The writes that a candidate lacks.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[doc(hidden)]
+pub struct More {
+    /// The sender's log, or its beginning.
+    log: Log,
+    /// So many entries do not travel, because the candidate has them.
+    known: u64,
+    /// True if the candidate must ask again for the rest. The sender has not agreed yet.
+    is_partial: bool,
 }
 
 /// Writes for a replica, or none as a heartbeat.
@@ -201,6 +216,8 @@ impl Protocol for PrimaryReplica {
         Need::one_of(Param::PATIENCE.name, Param::AUTOMATIC_FAILOVER.name, &["automatic"])
             .or_command("promote"),
     ];
+    const EXCEPTIONS: Exceptions =
+        Exceptions::NONE.beyond_repair("only an operator can `promote` a replica here");
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -260,7 +277,9 @@ impl Protocol for PrimaryReplica {
         match msg {
             Msg::Ship(ship) => self.on_ship(state, from, ship, cx),
             Msg::Confirm { epoch, upto } => self.on_confirm(state, from, epoch, upto, cx),
-            Msg::Diverged { epoch, ends } => self.on_diverged(state, from, epoch, &ends, cx),
+            Msg::Diverged { epoch, after, ends } => {
+                self.on_diverged(state, from, epoch, (after, &ends), cx)
+            }
             Msg::TakeOver { epoch, position } => {
                 self.on_take_over(state, from, epoch, position, cx);
             }
@@ -295,7 +314,7 @@ impl Protocol for PrimaryReplica {
     fn size(msg: &Msg) -> u64 {
         size_with(match msg {
             Msg::Ship(ship) => ship.entries.len(),
-            Msg::Agree { more: Some(log), .. } => log.position().1 as usize,
+            Msg::Agree { more: Some(more), .. } => (more.log.len() - more.known) as usize,
             Msg::Diverged { ends, .. } => ends.len(),
             _ => 0,
         })

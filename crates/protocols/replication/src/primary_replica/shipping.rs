@@ -3,9 +3,10 @@
 use std::rc::Rc;
 
 use super::info::Note;
-use super::log::{Entry, Position};
-use super::state::{Peer, Role, State};
+use super::log::{BATCH, Entry, Position};
+use super::state::{Batch, Peer, Role, State};
 use super::{Msg, PrimaryReplica, Ship, Timer};
+use interleave_blocks::pacing::FEW;
 use interleave_blocks::quorum::replicated_index;
 use interleave_blocks::sessions::Command;
 use interleave_model::types::NodeId;
@@ -22,7 +23,7 @@ impl PrimaryReplica {
 
     /// Resets the state of the replicas, which a new or restarted primary does not know.
     pub(super) fn reset_replicas(&self, state: &mut State) {
-        let peer = Peer { confirmed: 0, sent: state.log.len() };
+        let peer = Peer { confirmed: 0, sent: state.log.len(), batch: None };
         state.primary = Some(state.me);
         state.peers = vec![peer; self.servers as usize];
         self.recover_open_writes(state);
@@ -31,14 +32,39 @@ impl PrimaryReplica {
     /// Sends every replica the entries that it has not been sent, or a heartbeat.
     pub(super) fn ship_to_all(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         for to in cx.others() {
-            Self::ship(state, to, cx);
+            self.ship(state, to, cx);
         }
         cx.set_timer(Timer::Heartbeat, self.heartbeat_us, self.heartbeat_us);
     }
 
-    fn ship(state: &mut State, to: NodeId, cx: &mut Cx<'_, Self>) {
-        let after = state.peers[to.index()].sent.min(state.log.len());
-        Self::ship_entries(state, to, after, state.log.batch(after), cx);
+    /// A replica that waits for a batch gets only heartbeats. If it refuses one, the batch is lost.
+    fn ship(&self, state: &mut State, to: NodeId, cx: &mut Cx<'_, Self>) {
+        let peer = &mut state.peers[to.index()];
+        let after = peer.sent.min(state.log.len());
+        match &mut peer.batch {
+            None => Self::ship_entries(state, to, after, state.log.batch(after), cx),
+            Some(batch) if batch.heartbeat_at <= cx.monotonic() => {
+                batch.heartbeat_at = cx.monotonic() + self.heartbeat_us;
+                Self::ship_entries(state, to, after, [].into(), cx);
+            }
+            Some(_) => {}
+        }
+    }
+
+    /// Sends a replica the entries that it lacks, or the next batch of many. A batch grows by the writes
+    /// since the last one, so the replica gains on the primary at any rate.
+    fn catch_up(&self, state: &mut State, to: NodeId, cx: &mut Cx<'_, Self>) {
+        let (peer, log) = (&mut state.peers[to.index()], state.log.len());
+        let (after, last) = (peer.sent, peer.batch.take());
+        if log <= after + FEW {
+            return self.ship(state, to, cx);
+        }
+        let upto = after + BATCH + last.map_or(0, |batch| log - batch.log);
+        // After the last of several batches, new writes follow at once again.
+        if upto < log || last.is_none() {
+            peer.batch = Some(Batch { log, heartbeat_at: cx.monotonic() + self.heartbeat_us });
+        }
+        Self::ship_entries(state, to, after, state.log.range(after, upto).cloned().collect(), cx);
     }
 
     fn ship_entries(
@@ -82,7 +108,7 @@ impl PrimaryReplica {
         }
         if state.log.epoch(after) != Some(after_epoch) {
             cx.report(Note::EarlierWritesMissing, || [after.into()]);
-            return cx.send(from, Msg::Diverged { epoch, ends: state.log.ends() });
+            return cx.send(from, Msg::Diverged { epoch, after, ends: state.log.ends() });
         }
         let known = (after + 1..).zip(entries.iter());
         let known = known.take_while(|(number, it)| state.log.epoch(*number) == Some(it.epoch));
@@ -129,18 +155,13 @@ impl PrimaryReplica {
         let advances = upto > peer.confirmed;
         peer.confirmed = peer.confirmed.max(upto);
         peer.sent = peer.sent.max(upto);
-        let (sent, last) = (peer.sent, state.log.len());
+        let is_next = match peer.batch {
+            Some(_) => upto == peer.sent,
+            None => advances && peer.sent < state.log.len(),
+        };
         self.acknowledge(state, cx);
-
-        // A replica that is far behind has stored a batch, so it gets all the rest at once.
-        if advances && sent < last {
-            Self::ship_entries(
-                state,
-                from,
-                sent,
-                state.log.range(sent, last).cloned().collect(),
-                cx,
-            );
+        if is_next {
+            self.catch_up(state, from, cx);
         }
     }
 
@@ -151,17 +172,21 @@ impl PrimaryReplica {
         state: &mut State,
         from: NodeId,
         epoch: u64,
-        ends: &[Position],
+        (after, ends): (u64, &[Position]),
         cx: &mut Cx<'_, Self>,
     ) {
         if !state.is_primary() || epoch != state.epoch {
             return;
         }
+        let peer = &mut state.peers[from.index()];
+        // The refusals of messages before the batch say nothing about it.
+        if peer.batch.is_some() && after != peer.sent {
+            return;
+        }
         let common = state.log.common(ends);
         cx.report(Note::WentBack, || [from.into(), common.into()]);
-        let peer = &mut state.peers[from.index()];
-        peer.sent = common;
-        Self::ship(state, from, cx);
+        (peer.sent, peer.batch) = (common, None);
+        self.catch_up(state, from, cx);
     }
 
     /// Applies the entries that enough replicas have confirmed, and answers their clients. Entries

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::log::{Log, Position};
 use interleave_blocks::sessions::{Machine, Requests};
-use interleave_model::types::NodeId;
+use interleave_model::types::{NodeId, Time};
 
 /// The role of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -55,6 +55,18 @@ pub struct Peer {
     pub confirmed: u64,
     /// How many entries were sent to it.
     pub sent: u64,
+    /// The batch that is on its way while the replica is far behind.
+    pub batch: Option<Batch>,
+}
+
+/// When a primary has sent a batch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[doc(hidden)]
+pub struct Batch {
+    /// The length of its log.
+    pub log: u64,
+    /// When the next heartbeat is due, on its monotonic clock.
+    pub heartbeat_at: Time,
 }
 
 /// A waiting read.

@@ -186,7 +186,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
             let fields = vec![field("upto", "number of the last entry", (*upto).into())];
             (epoch, format!("has entries up to {upto}"), fields)
         }
-        Msg::Diverged { epoch, ends } => {
+        Msg::Diverged { epoch, ends, .. } => {
             let last = ends.last().map_or(0, |end| end.1);
             let fields = vec![field("last", "number of the last entry", last.into())];
             (epoch, format!("own log ends at {last}"), fields)
@@ -196,7 +196,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
             (epoch, format!("primary of epoch {epoch}?"), fields)
         }
         Msg::Agree { epoch, more } => {
-            let more = more.as_ref().map(|log| count(log.len() as usize));
+            let more = more.as_ref().map(|more| count(more.log.len() as usize));
             let summary = match &more {
                 Some(more) => format!("agrees, and sends its log of {more}"),
                 None => "agrees".to_string(),

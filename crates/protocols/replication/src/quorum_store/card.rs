@@ -100,7 +100,7 @@ pub(super) fn words(msg: &Msg, names: NodeNames) -> String {
         Msg::Found(_, copy) => format!("found {}", values(copy).as_deref().unwrap_or("nothing")),
         Msg::Compare(_, hashes) if hashes.len() == 1 => "same hash?".to_string(),
         Msg::Compare(_, hashes) => format!("same {} hashes?", hashes.len()),
-        Msg::Exchange(copies, _) => match &copies[..] {
+        Msg::Exchange(copies, ..) => match &copies[..] {
             [] => "send your copies".to_string(),
             [(key, _)] => format!("my copy of {key}"),
             copies => format!("my {} copies", copies.len()),

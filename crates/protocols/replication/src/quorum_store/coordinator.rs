@@ -244,6 +244,7 @@ impl QuorumStore {
             state.journal.events.push(self.reply(operation, cx));
         }
         if answers >= operation.asked.len() {
+            state.budget.earn(state.running.len());
             let operation = state.running.remove(place);
             self.repair(state, &operation, cx);
         }
@@ -274,12 +275,18 @@ impl QuorumStore {
     pub(super) fn ask_again(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         let mut running = std::mem::take(&mut state.running);
         let mut exhausted = Vec::new();
+        // The operations whose clients wait come first in the budget.
+        let waiting = running.iter().filter(|it| it.is_asking() && !it.replied).count();
+        let mut ahead = [0, waiting];
         for operation in running.iter_mut().filter(|operation| operation.is_asking()) {
             if std::mem::take(&mut operation.fresh) {
                 continue;
             }
             operation.attempts += 1;
-            self.ask_silent(state, operation, cx);
+            let ahead = &mut ahead[usize::from(operation.replied)];
+            let may_repeat = state.budget.allows(*ahead);
+            *ahead += 1;
+            self.ask_silent(state, operation, may_repeat, cx);
             if !operation.is_asking() {
                 exhausted.push(operation.id);
             }
@@ -300,7 +307,13 @@ impl QuorumStore {
 
     /// Repeats the request to servers that have not answered in time or, in a sloppy quorum, sends
     /// it to the next servers on the ring instead.
-    fn ask_silent(&self, state: &mut State, operation: &mut Operation, cx: &mut Cx<'_, Self>) {
+    fn ask_silent(
+        &self,
+        state: &mut State,
+        operation: &mut Operation,
+        may_repeat: bool,
+        cx: &mut Cx<'_, Self>,
+    ) {
         let mut silent = operation.asked.clone();
         silent.retain(|(server, _)| !operation.has_answered(*server));
         for (server, home) in silent {
@@ -308,7 +321,9 @@ impl QuorumStore {
             let replaces = self.sloppy && !operation.replied;
             let next = replaces.then(|| self.preferred(&operation.key).into_iter().find(is_new));
             let Some(next) = next.flatten() else {
-                operation.ask((server, home), cx);
+                if may_repeat {
+                    operation.ask((server, home), cx);
+                }
                 continue;
             };
 

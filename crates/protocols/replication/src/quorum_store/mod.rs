@@ -44,7 +44,7 @@
 //! Servers do not join or leave; the consistent hashing engine shows how keys move then. There is
 //! no gossip about crashed servers: each operation finds out by itself which servers do not answer.
 //! A hash tree always has 4 levels below its root, so it splits the hashed keys into 16 ranges. Real
-//! stores use deeper trees, because all keys of a range that differs are exchanged.
+//! stores use deeper trees, because all keys of a range that differs are exchanged, here in pieces of 32.
 //!
 //! ## Reference
 //! DeCandia et al., *Dynamo: Amazon's Highly Available Key-value Store*, SOSP 2007, sections 4.3 to 4.7.
@@ -66,20 +66,23 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 pub use properties::Monitor;
+use repair::{Stretch, Sweep};
 
 use crate::stamps::clock_line;
 use coordinator::Operation;
 use info::{Flaw, Note, Param};
 use interleave_blocks::answers::answers;
 use interleave_blocks::copies::Recent;
+use interleave_blocks::pacing::Budget;
 use interleave_blocks::placement::ring::Ring;
 use interleave_blocks::placement::{Placement, Server, hash};
 use interleave_blocks::sessions::Sessions;
 use interleave_blocks::siblings::{Dot, Seen, Siblings};
+use interleave_blocks::warnings::unless_faster;
 use interleave_model::spec::{Consistency, MultiValue, MultiValueOp};
 use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Span, Time};
 use interleave_model::view::{Board, Card, MessageView, NodeView, Panel, Remark};
-use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::chunks::Chunks;
 use interleave_sim::declare::Unhashed;
@@ -152,6 +155,9 @@ pub struct State {
     /// take effect before a crash and never be answered.
     sessions: Sessions<()>,
     running: Vec<Operation>,
+    budget: Budget,
+    /// The exchange of many copies that it leads.
+    sweep: Option<Sweep>,
     /// The next server for anti-entropy.
     next_peer: u32,
     journal: Journal,
@@ -207,7 +213,7 @@ interleave_sim::messages! {
         /// Hashes of ranges of keys, for comparison.
         Compare(u32, Hashes),
         /// The copies of the ranges that differ.
-        Exchange(Rc<[(Rc<str>, Copy)]>, Rc<[u32]>),
+        Exchange(Rc<[(Rc<str>, Copy)]>, Rc<[u32]>, Stretch),
     }
 }
 
@@ -236,6 +242,14 @@ impl Protocol for QuorumStore {
         Need::on(Flaw::HintForgotten.id(), Param::SLOPPY.name),
     ];
     const TOPICS: &'static [&'static str] = &["value", "member", "clock", "stamp", "dropped"];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE
+        .caution(|_, demand| unless_faster(AGAIN_US, demand.network.round_trip(), "requests"))
+        .round_trips(2)
+        .growth(
+            "users write without reading first, so each one adds a sibling that travels \
+             with the key",
+            (Param::KEEP_SIBLINGS.name, "last_writer_wins"),
+        );
     type State = State;
     type Msg = Msg;
     type Service = MultiValue;
@@ -274,6 +288,8 @@ impl Protocol for QuorumStore {
             asked: 0,
             sessions: Sessions::default(),
             running: Vec::new(),
+            budget: Budget::default(),
+            sweep: None,
             next_peer: me.0 + 1,
             journal: Journal::default(),
         }
@@ -286,7 +302,7 @@ impl Protocol for QuorumStore {
     /// Everything is on disk except the operations in progress.
     fn on_crash(&self, old: &State, _me: NodeId) -> State {
         let taken = if self.counter_forgotten { BTreeMap::default() } else { old.taken.clone() };
-        State { taken, running: Vec::new(), ..old.clone() }
+        State { taken, running: Vec::new(), sweep: None, ..old.clone() }
     }
 
     fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
@@ -299,7 +315,9 @@ impl Protocol for QuorumStore {
             Msg::Fetch(id, key) => cx.send(from, Msg::Found(id, state.copy(&key))),
             Msg::Found(id, copy) => self.on_found(state, from, id, copy, cx),
             Msg::Compare(level, hashes) => self.on_compare(state, from, level, &hashes, cx),
-            Msg::Exchange(copies, wanted) => self.on_exchange(state, from, &copies, &wanted, cx),
+            Msg::Exchange(copies, wanted, stretch) => {
+                self.on_exchange(state, from, &copies, (&wanted, stretch), cx)
+            }
         }
     }
 
@@ -328,7 +346,7 @@ impl Protocol for QuorumStore {
         size_with(match msg {
             Msg::Store(_, _, copy, _) | Msg::Found(_, copy) => copy.values.len(),
             Msg::Compare(_, hashes) => hashes.len(),
-            Msg::Exchange(copies, _) => copies.iter().map(|(_, copy)| copy.values.len()).sum(),
+            Msg::Exchange(copies, ..) => repair::rows(copies) as usize,
             _ => 0,
         })
     }
@@ -417,10 +435,6 @@ impl Protocol for QuorumStore {
 
     fn promise(&self) -> Consistency {
         Consistency::Eventual
-    }
-
-    fn allows_calm(_params: &Params, demand: Demand) -> bool {
-        demand.network.round_trip() < AGAIN_US
     }
 
     fn waive(&self, verdicts: &mut Verdicts) {

@@ -253,7 +253,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
             ];
             (summary, fields)
         }
-        Msg::Exchange(copies, wanted) => {
+        Msg::Exchange(copies, wanted, _) => {
             let keys: Vec<&str> = copies.iter().map(|(key, _)| &**key).collect();
             let summary = match keys.is_empty() {
                 true => "no copies".to_string(),

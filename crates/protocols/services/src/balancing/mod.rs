@@ -39,11 +39,11 @@ use super::picking::{Policy, WEIGHT_MAX};
 use super::server::{Server, letter};
 use super::users::{USERS, Users};
 use info::{Flaw, Note, Param};
-use interleave_blocks::warnings::{ROOM_FOR_BURSTS, unless_longer};
+use interleave_blocks::warnings::{unless_longer, unless_roomy};
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Arrangement, Board, Card, Field, MessageView, NodeView};
-use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::action::Delay;
 use interleave_sim::command::Command;
@@ -176,6 +176,9 @@ impl Protocol for Balancing {
         Need::one_of(Flaw::CreditReset.id(), Param::POLICY.name, &["weighted"]).or_command("use"),
         Need::one_of(Flaw::HashModN.id(), Param::POLICY.name, &["hash"]).or_command("use"),
     ];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE
+        .caution(|params, _| unless_roomy(Param::QUEUE.name, Param::QUEUE.get(params)))
+        .beyond_repair("every server is drained, and only an operator enables one");
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -389,10 +392,6 @@ impl Protocol for Balancing {
 
     fn replaceable(_params: &Params) -> &'static [&'static str] {
         &["proxy", "backend"]
-    }
-
-    fn allows_calm(params: &Params, _demand: Demand) -> bool {
-        Param::QUEUE.get(params) >= ROOM_FOR_BURSTS
     }
 
     /// Only an operator enables a drained server.

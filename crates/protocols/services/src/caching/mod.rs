@@ -55,11 +55,12 @@ use app::App;
 use cache::Cache;
 use database::Database;
 use info::{Flaw, Note, Param, Property};
-use interleave_blocks::warnings::unless_longer;
+use interleave_blocks::warnings::{unless_longer, unless_passing};
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Board, MessageView, NodeView};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
@@ -133,6 +134,9 @@ impl Protocol for Caching {
         Need::one_of(Param::COALESCING.name, Param::LEASES.name, &["off"])
             .or_on(Flaw::LeaseSharesQuery.id()),
     ];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE
+        .caution(caution)
+        .beyond_repair("without a `ttl`, nothing removes a copy that a write has missed");
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -317,12 +321,6 @@ impl Protocol for Caching {
         &["cache_server", "application"]
     }
 
-    /// The database alone must keep up, because the cache begins empty.
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        3 * u64::from(demand.rate) * Param::QUERY.get(params)
-            <= 2 * Param::WORKERS.get(params) * interleave_model::types::SECOND
-    }
-
     fn waive(&self, verdicts: &mut Verdicts) {
         verdicts.waive(
             info::Property::FreshReads,
@@ -342,4 +340,12 @@ fn stores<'a>(servers: &Servers<'a, Caching>) -> Option<(&'a Cache, &'a Database
         (State::Cache(cache), State::Database(database)) => Some((cache, database)),
         _ => None,
     }
+}
+
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    let time = (3 * Param::QUERY.get(params)).div_ceil(2);
+    let limit = "the cache begins empty, and until it has filled, the database has only its \
+         `workers`";
+    unless_passing(Param::WORKERS.get(params), (demand.rate, time), limit)
 }

@@ -90,6 +90,7 @@ use interleave_model::spec::Nothing;
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Board, Card, Field, Icon, MessageView, NodeView, Tone};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::info::{Info, Params};
 use interleave_sim::load::{Arrival, USUAL_SIZE, size_with};
 use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
@@ -161,6 +162,9 @@ impl Protocol for Design {
     ];
     const SENT_ONCE: &'static [&'static str] = &["Replicate"];
     const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.beyond_repair(
+        "the settings of this design can fail a request even without a load or a fault",
+    );
     type State = Node;
     type Msg = Msg;
     type Service = Nothing;

@@ -53,6 +53,7 @@ use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Arrangement, Board, Card, Field, MessageView, NodeView};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
@@ -203,6 +204,7 @@ impl Protocol for Discovery {
     const ALARMS: &'static [&'static str] =
         &[Note::Expired.id(), Note::Unhealthy.id(), Note::Failed.id(), Note::Ejected.id()];
     const SENT_ONCE: &'static [&'static str] = &["Call"];
+    const IGNORES_KEYS: bool = true;
     const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     const NEEDS: &'static [Need] = &[
         Need::on(Flaw::NoPanicMode.id(), Param::PASSIVE.name),
@@ -211,7 +213,9 @@ impl Protocol for Discovery {
         Need::on(Param::ERRORS.name, Param::PASSIVE.name),
         Need::on(Param::EJECTION.name, Param::PASSIVE.name),
     ];
-    const IGNORES_KEYS: bool = true;
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution).beyond_repair(
+        "every instance is broken, down or has left, and only an operator brings one back",
+    );
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -457,16 +461,6 @@ impl Protocol for Discovery {
         &["instance"]
     }
 
-    /// A request may have to wait for two others. Random arrivals come in bursts, so they must be
-    /// rare enough that no burst fills the queue or outlasts the timeout.
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        let service = Param::SERVICE.get(params).max(1);
-        let time = Param::TIMEOUT.get(params).saturating_sub(demand.network.round_trip() + 1);
-        let room = Param::QUEUE.get(params).min(time / service);
-        let is_rare = 40 * u64::from(demand.rate) * service <= room * SECOND;
-        room >= 3 && (demand.is_even || is_rare)
-    }
-
     /// Only an operator brings back an instance that is broken or has left.
     fn is_beyond_repair(&self, servers: &Servers<'_, Self>) -> bool {
         let serves = |(state, up): (&std::rc::Rc<State>, &bool)| {
@@ -474,4 +468,20 @@ impl Protocol for Discovery {
         };
         self.unrecovered(servers).is_none() && !servers.states.iter().zip(servers.up).any(serves)
     }
+}
+
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    // A request may have to wait for two others. Random arrivals come in bursts, so they must be
+    // rare enough that no burst fills the queue or outlasts the timeout.
+    let service = Param::SERVICE.get(params).max(1);
+    let time = Param::TIMEOUT.get(params).saturating_sub(demand.network.round_trip() + 1);
+    let room = Param::QUEUE.get(params).min(time / service);
+    let is_rare = 40 * u64::from(demand.rate) * service <= room * SECOND;
+    (room < 3 || !demand.is_even && !is_rare).then(|| {
+        format!(
+            "`queue` and `timeout` let only {room} of the requests wait at an instance, so \
+             a burst may make some fail."
+        )
+    })
 }

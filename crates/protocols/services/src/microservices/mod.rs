@@ -58,6 +58,7 @@ use interleave_blocks::warnings::{ROOM_FOR_BURSTS, ROUND_TRIP, unless_longer};
 use interleave_model::spec::Nothing;
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Board, MessageView, NodeView};
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::digest::Digest;
 use interleave_sim::info::{Info, Knob, Params};
@@ -108,6 +109,10 @@ impl Protocol for Microservices {
     ];
     const NODE_LISTS: &'static [&'static str] = &["calls"];
     const IGNORES_KEYS: bool = true;
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.beyond_repair(
+        "recovery is not promised for services that `given` lines have changed, nor for calls \
+         that outlast their timeouts",
+    );
     type State = Node;
     type Msg = Msg;
     type Service = Nothing;

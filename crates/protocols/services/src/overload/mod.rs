@@ -52,11 +52,12 @@ use super::cures::{Backoff, BreakerRule};
 use super::rpc::{self, Flaws, Msg, Node, Policy, Service};
 use super::users::{self, USERS};
 use info::{Flaw, Param};
-use interleave_blocks::warnings::{ROOM_FOR_BURSTS, unless_longer};
+use interleave_blocks::warnings::{unless_longer, unless_roomy};
 use interleave_model::spec::Nothing;
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Arrangement, Board, MessageView, NodeView};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::declare::Unhashed;
 use interleave_sim::info::{Info, Knob, Params};
@@ -123,6 +124,9 @@ impl Protocol for Overload {
         Need::on(Param::LIMIT.name, Param::RATE_LIMIT.name),
     ];
     const IGNORES_KEYS: bool = true;
+    const EXCEPTIONS: Exceptions = Exceptions::NONE
+        .caution(caution)
+        .beyond_repair("an open breaker refuses requests until its `cooldown` is over");
     type State = Node;
     type Msg = Msg;
     type Service = Nothing;
@@ -297,19 +301,6 @@ impl Protocol for Overload {
         &["backend"]
     }
 
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        let (rate, workers) = (u64::from(demand.rate), Param::WORKERS.get(params));
-        // An exponential service time has no bound, but hardly ever reaches 25 times its mean.
-        let longest =
-            Param::SERVICE.get(params) * if Param::VARYING_COST.get(params) { 25 } else { 1 };
-        // Both cures refuse a burst, even of a light load.
-        !Param::SHEDDING.get(params)
-            && longest < Param::TIMEOUT.get(params)
-            && Param::QUEUE.get(params) >= ROOM_FOR_BURSTS
-            && (!Param::RATE_LIMIT.get(params) || 4 * rate <= Param::LIMIT.get(params))
-            && 2 * rate * Param::SERVICE.get(params) <= workers * interleave_model::types::SECOND
-    }
-
     fn waive(&self, verdicts: &mut Verdicts) {
         let server = &self.server.policy;
         verdicts.waive(
@@ -333,4 +324,21 @@ impl Protocol for Overload {
             server.shed_after.is_none().then_some("`shedding` is off"),
         );
     }
+}
+
+/// Says why even a run without faults can refuse requests, or time them out.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    let (rate, service) = (demand.rate, Param::SERVICE.get(params));
+    let is_limited =
+        Param::RATE_LIMIT.get(params) && 4 * u64::from(rate) > Param::LIMIT.get(params);
+    if Param::SHEDDING.get(params) || is_limited {
+        return Some(
+            "shedding and rate limits can refuse a burst, even of a light load.".to_string(),
+        );
+    }
+    // An exponential service time has no bound, but hardly ever reaches 25 times its mean.
+    let longest = service * if Param::VARYING_COST.get(params) { 25 } else { 1 };
+    let timeout = (Param::TIMEOUT.name, Param::TIMEOUT.get(params));
+    unless_longer(timeout, ("the longest service time", longest), "a costly request times out")
+        .or_else(|| unless_roomy(Param::QUEUE.name, Param::QUEUE.get(params)))
 }

@@ -47,6 +47,7 @@ use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Arrangement, Board, Card, MessageView, NodeView, Panel};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params, StagePart};
 use interleave_sim::load::{Arrival, Fate};
@@ -213,8 +214,12 @@ impl Protocol for Scaling {
     const RATES: &'static [u32] = &[0, 1, 2, 5, 10, 15, 20, 30, 50, 100];
     const HAS_SERVICE_TIME: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::Incomplete.id()];
-    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     const IGNORES_KEYS: bool = true;
+    const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution).beyond_repair(
+        "with this number of servers, a job takes longer than its `timeout`, and only \
+         an operator changes that number",
+    );
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -393,13 +398,16 @@ impl Protocol for Scaling {
         &["dispatcher", "worker"]
     }
 
-    /// A request travels to the coordinator, to the servers, between them, and back.
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        let it = Scaling::new(params);
-        it.share(it.workers) + 3 * demand.network.round_trip() < it.timeout_us
-    }
-
     fn may_refuse(params: &Params) -> bool {
         Param::QUEUE.get(params) < ROOM_FOR_BURSTS
     }
+}
+
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    let it = Scaling::new(params);
+    // A request travels to the coordinator, to the servers, between them, and back.
+    let needed = it.share(it.workers) + 3 * demand.network.round_trip();
+    let needed = ("a server's work plus three round trips", needed);
+    unless_longer((Param::TIMEOUT.name, it.timeout_us), needed, "requests may time out")
 }

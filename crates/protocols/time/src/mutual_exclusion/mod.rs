@@ -47,10 +47,12 @@ pub use properties::Grants;
 
 use interleave_blocks::channel::{Channels, Packet};
 use interleave_blocks::clocks::lamport::{Lamport, Timestamp};
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel, Value};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::command::FreshCommand;
@@ -160,6 +162,7 @@ impl Protocol for MutualExclusion {
         Some(FreshCommand::new(NodeId(0), &["lock"], &[Note::Taken.id()]));
     const SENT_ONCE: &'static [&'static str] = &["RequestResource"];
     const NEEDS: &'static [Need] = &[Need::on(Param::WANT.name, Param::SPONTANEOUS.name)];
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -303,10 +306,6 @@ impl Protocol for MutualExclusion {
     ) {
         grants.observe(servers, node, verdicts);
     }
-
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        demand.network.round_trip() < Param::AGAIN.get(params)
-    }
 }
 
 impl MutualExclusion {
@@ -426,4 +425,14 @@ impl State {
     fn stamp(&self, cx: &mut Cx<'_, MutualExclusion>) {
         cx.timestamp(Clock::Total, &[self.clock.0, u64::from(self.me.0) + 1]);
     }
+}
+
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    let time = (Param::AGAIN.name, Param::AGAIN.get(params));
+    unless_longer(
+        time,
+        (ROUND_TRIP, demand.network.round_trip()),
+        "messages are repeated before their receipts can arrive",
+    )
 }

@@ -75,12 +75,12 @@ use std::rc::Rc;
 
 use super::bank_words;
 use interleave_blocks::accounts::Total;
-use interleave_blocks::warnings::unless_passing;
-use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer, unless_passing};
 use interleave_model::spec::Bank;
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel, Remark};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::info::{Faults, Info, Knob, Params};
 use interleave_sim::protocol::{Cx, Dashboard, Protocol, Request, Servers, TimerTag};
@@ -286,6 +286,7 @@ impl Protocol for AtomicCommit {
         &["two_phase", "presumed_abort"],
     )];
     const IGNORES_KEYS: bool = true;
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
     type State = State;
     type Msg = Msg;
     type Service = Bank;
@@ -435,15 +436,17 @@ impl Protocol for AtomicCommit {
         properties::observe(monitor, servers, node, verdicts);
     }
 
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        let timeout = Param::TIMEOUT.get(params);
-        // A deadlock across servers holds up all transactions for a timeout.
-        3 * demand.network.round_trip() < timeout
-            && 2 * u64::from(demand.rate) * timeout <= interleave_model::types::SECOND
-    }
-
     /// A transaction aborts if it waits too long for a lock.
     fn may_refuse(_params: &Params) -> bool {
         true
     }
+}
+
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    let timeout = (Param::TIMEOUT.name, Param::TIMEOUT.get(params));
+    let needed = ("three round trips", 3 * demand.network.round_trip());
+    let limit = "a deadlock across servers holds up all transactions for a `timeout`";
+    unless_longer(timeout, needed, "transactions that wait for a lock may abort")
+        .or_else(|| unless_passing(1, (demand.rate, 2 * timeout.1), limit))
 }

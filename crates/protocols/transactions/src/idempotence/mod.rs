@@ -44,10 +44,12 @@ use std::collections::VecDeque;
 use info::{Flaw, Note, Param, Property};
 use interleave_blocks::payments::{CallId, Payments};
 use interleave_blocks::sessions::{Sessions, Status};
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
 use interleave_model::spec::{Account, Bank, BankOp, BankOut};
 use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::chunks::Chunks;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
@@ -215,6 +217,7 @@ impl Protocol for Idempotence {
         &[Note::RequestRepeated.id(), Note::MessageRepeated.id()];
     const SENT_ONCE: &'static [&'static str] = &["Ship"];
     const IGNORES_KEYS: bool = true;
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
     type State = State;
     type Msg = Msg;
     type Service = Bank;
@@ -402,12 +405,18 @@ impl Protocol for Idempotence {
             verdicts.report(Property::RetryRecognised, &[PAYMENTS], || "by its key".to_string());
         }
     }
-
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        demand.network.round_trip() < Param::RELAY.get(params)
-    }
 }
 
 fn has_twice(orders: &[u64]) -> bool {
     orders.iter().enumerate().any(|(place, order)| orders[..place].contains(order))
+}
+
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    let time = (Param::RELAY.name, Param::RELAY.get(params));
+    unless_longer(
+        time,
+        (ROUND_TRIP, demand.network.round_trip()),
+        "events are relayed again before their receipts can arrive",
+    )
 }

@@ -57,6 +57,7 @@ use interleave_model::spec::{Account, Bank, BankOp, BankOut, Consistency};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel, Remark};
 use interleave_sim::Demand;
+use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
@@ -184,11 +185,12 @@ impl Protocol for Saga {
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::Repeated.id(), Note::GivesUp.id()];
     const SENT_ONCE: &'static [&'static str] = &["Do", "Undo", "Finished"];
+    const IGNORES_KEYS: bool = true;
     const NEEDS: &'static [Need] = &[
         Need::one_of(Flaw::UnknownStepUndone.id(), Param::CHOREOGRAPHED.name, &["orchestrated"]),
         Need::one_of(Param::ATTEMPTS.name, Param::CHOREOGRAPHED.name, &["orchestrated"]),
     ];
-    const IGNORES_KEYS: bool = true;
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
     type State = State;
     type Msg = Msg;
     type Service = Bank;
@@ -335,8 +337,14 @@ impl Protocol for Saga {
     ) {
         properties::observe(monitor, servers, node, verdicts);
     }
+}
 
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        demand.network.round_trip() < Param::TIMEOUT.get(params)
-    }
+/// Says why even a run without faults is not calm.
+fn caution(params: &Params, demand: Demand) -> Option<String> {
+    let time = (Param::TIMEOUT.name, Param::TIMEOUT.get(params));
+    unless_longer(
+        time,
+        (ROUND_TRIP, demand.network.round_trip()),
+        "steps are repeated before their answers can arrive",
+    )
 }

@@ -60,6 +60,7 @@ impl Saga {
     ) {
         let sent = |out: &super::Outgoing| out.msg.ordered().as_ref() == Some(ordered);
         let Some(place) = state.outbox.iter().position(sent) else { return };
+        state.budget.earn(state.outbox.len());
         let msg = state.outbox.remove(place).msg;
         if state.outbox.is_empty() {
             cx.cancel_timer(Timer::Retry);
@@ -119,6 +120,8 @@ impl Saga {
     pub(super) fn repeat(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         cx.set_timer(Timer::Retry, self.timeout_us, self.timeout_us);
         let directs = !self.choreographed && state.me == ORCHESTRATOR;
+        // A service that is down must not hold up the messages to the others.
+        let mut ahead = vec![0; self.servers as usize];
         for out in &mut state.outbox {
             if std::mem::take(&mut out.is_fresh) {
                 continue;
@@ -136,7 +139,10 @@ impl Saga {
                 out.msg = Msg::Undo(task, step);
                 out.attempts = 1;
             }
-            cx.send(out.to, out.msg.clone());
+            if state.budget.allows(ahead[out.to.index()]) {
+                cx.send(out.to, out.msg.clone());
+            }
+            ahead[out.to.index()] += 1;
         }
     }
 

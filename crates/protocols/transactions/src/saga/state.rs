@@ -6,6 +6,7 @@ use std::rc::Rc;
 use super::Msg;
 use interleave_blocks::accounts::home;
 use interleave_blocks::numbered::Numbered;
+use interleave_blocks::pacing::Budget;
 use interleave_blocks::payments::CallId;
 use interleave_blocks::sessions::Sessions;
 use interleave_model::spec::{ACCOUNTS, Account, BankOp, BankOut};
@@ -106,6 +107,7 @@ pub struct State {
     /// For each account, the sum of the changes of the steps that are done.
     pub explained: [i64; ACCOUNTS.len()],
     pub outbox: Vec<Outgoing>,
+    pub budget: Budget,
     pub sagas: Numbered<Entry>,
     /// How many of the sagas have not ended.
     pub running: u64,
@@ -127,6 +129,7 @@ impl State {
             steps: Numbered::default(),
             explained: [0; ACCOUNTS.len()],
             outbox: Vec::new(),
+            budget: Budget::default(),
             sagas: Numbered::default(),
             running: 0,
             sessions: Sessions::default(),

@@ -30,6 +30,7 @@ use crate::basics::rng::Rng;
 use crate::description::action::Action;
 use crate::description::command::{self, Command, FreshCommand, TextField, Verb};
 use crate::description::demand::Demand;
+use crate::description::exceptions::Exceptions;
 use crate::description::info::{Faults, Info, Knob, Params, StagePart};
 use crate::description::load::{Arrival, USUAL_SIZE};
 use crate::description::need::Need;
@@ -72,7 +73,8 @@ pub trait Protocol: Clone + 'static {
     // Constructing nodes and handling events.
 
     /// False if no server can recognize a request that a client repeats at another server. Then a
-    /// client gives up after its timeout, and the outcome of the request is unknown.
+    /// client gives up after its timeout, and the outcome of the request is unknown. A user of the
+    /// load waits for as long as its patience lasts.
     const RETRIES: bool = true;
     /// The server that stands for the users: it gets the arrivals of the action `load`. Without
     /// one, the clients get them.
@@ -429,12 +431,14 @@ pub trait Protocol: Clone + 'static {
     const ALARMS: &'static [&'static str] = &[];
     /// The kinds of messages of which such a cluster sends no two equal ones over a link.
     const SENT_ONCE: &'static [&'static str] = &[];
+    /// What the trials do not demand, in words for users.
+    #[doc(hidden)]
+    const EXCEPTIONS: Exceptions = Exceptions::NONE;
 
     /// Returns false if the network is too slow or the load too high for such a calm run, although no
     /// warning says so: a retry would come early, which does no harm.
     fn allows_calm(params: &Params, demand: Demand) -> bool {
-        let _ = (params, demand);
-        true
+        (Self::EXCEPTIONS.caution)(params, demand).is_none()
     }
 
     /// Returns true if servers refuse some requests even without faults, such as those that conflict.

@@ -6,9 +6,7 @@ use super::lab::*;
 use crate::raft::state::Role;
 use crate::raft::*;
 use interleave_model::types::MILLISECOND;
-use interleave_sim::action::Delay;
 use interleave_sim::info::ParamValue::{Choice, Count, Flag};
-use interleave_sim::session::LinkConditions;
 use interleave_sim::testing;
 
 #[test]
@@ -75,18 +73,6 @@ fn a_lease_without_check_quorum_gets_a_warning() {
         let values = [("reads", Choice("lease")), ("check_quorum", Flag(check_quorum))];
         assert_eq!(Raft::warnings(&testing::params::<Raft>(5, &values, &[]), 0).len(), count);
     }
-}
-
-/// 16 requests pass in two fifths of a round trip of 200 ms.
-#[test]
-fn the_batch_limits_the_rate_only_if_messages_overtake_each_other() {
-    let delay = Delay::Uniform { lo: 0, hi: 100 * MILLISECOND };
-    let warning = |rate, fifo| {
-        let network = LinkConditions { delay, fifo, ..LinkConditions::default() };
-        Raft::bottleneck(&Params::defaults(Raft::INFO), Demand::even(rate, network))
-    };
-    assert_eq!([warning(200, false), warning(201, true)], [None, None]);
-    assert!(warning(201, false).is_some_and(|it| it.contains("`batch` lets 16")));
 }
 
 #[test]

@@ -5,11 +5,13 @@ use std::rc::Rc;
 use super::lab::*;
 use crate::raft::log::{Index, Snapshot, Term};
 use crate::raft::*;
+use interleave_blocks::sessions::Machine;
+use interleave_model::spec::Service;
 use interleave_sim::info::ParamValue::{Choice, Count};
 
 fn install(term: Term, (last_term, last_index): (Term, Index)) -> Msg {
     let snapshot = Snapshot { last_index, last_term, configuration: None, machine: Rc::default() };
-    Msg::InstallSnapshot { term, snapshot: Rc::new(snapshot) }
+    Msg::InstallSnapshot { term, snapshot: Rc::new(snapshot), chunk: 0..0 }
 }
 
 #[test]
@@ -46,7 +48,7 @@ fn a_late_snapshot_and_one_of_an_old_term_change_nothing() {
         [(install(2, (1, 2)), 2), (install(2, (1, 3)), 3), (install(1, (1, 9)), 0)]
     {
         let seen = lab.receive(N2, snapshot);
-        assert_eq!(*seen.only(), Msg::InstallSnapshotReply { term: 2, match_index });
+        assert_eq!(*seen.only(), Msg::InstallSnapshotReply { term: 2, match_index, partial: None });
         assert_eq!((lab.state.last_applied, lab.state.log.snapshot_index()), (3, 0));
     }
 }
@@ -68,7 +70,8 @@ fn a_snapshot_is_repeated_with_heartbeats_but_not_with_each_request() {
         |seen: Seen| seen.sent.into_iter().find(|(to, _)| *to == N4).map(|it| it.1.info().id);
     assert_eq!(to_n4(lab.timer(Timer::Heartbeat)), Some("InstallSnapshot"));
     assert_eq!(to_n4(lab.request(C1, 1, "put x 1")), None);
-    let seen = lab.receive(N4, Msg::InstallSnapshotReply { term: 1, match_index: 1 });
+    let seen =
+        lab.receive(N4, Msg::InstallSnapshotReply { term: 1, match_index: 1, partial: None });
     assert_eq!(seen.appends(), [(4, 1, vec![1], 1)]);
 }
 
@@ -90,7 +93,7 @@ fn only_the_first_answer_to_a_repeated_snapshot_leads_to_the_next_one() {
     lab.receive(N3, success(1, 1, 2));
     lab.order("compact");
 
-    let stored = Msg::InstallSnapshotReply { term: 1, match_index: 1 };
+    let stored = Msg::InstallSnapshotReply { term: 1, match_index: 1, partial: None };
     assert_eq!(lab.receive(N4, stored.clone()).only().info().id, "InstallSnapshot");
     assert!(lab.receive(N4, stored).sent.is_empty());
 }
@@ -152,4 +155,28 @@ fn a_snapshot_is_due_with_the_entry_that_fills_the_count_and_grows_with_its_keys
     let sent = lab.timer(Timer::Heartbeat).sent;
     let (_, to_n4) = sent.iter().find(|(to, _)| *to == N4).expect("n4 gets the snapshot");
     assert!(Raft::size(to_n4) > Raft::size(&install(1, (1, 2))));
+}
+
+#[test]
+fn a_large_snapshot_is_installed_only_when_all_chunks_have_arrived_in_order() {
+    let mut machine = Machine::default();
+    for key in 0..70 {
+        machine.store.apply(&KeyValueOp::Put(format!("k{key}").into(), "1".into()));
+    }
+    let machine = Rc::new(machine);
+    let snapshot = Rc::new(Snapshot { last_index: 70, last_term: 1, configuration: None, machine });
+    let mut lab = Lab::with(1, &[]);
+    for (chunk, match_index, partial) in [
+        (0..32, 0, Some((32, 32))),
+        (64..70, 0, Some((70, 32))),
+        (64..64, 0, Some((64, 32))),
+        (32..64, 0, Some((64, 64))),
+        (0..32, 0, Some((32, 64))),
+        (64..70, 70, None),
+    ] {
+        let seen =
+            lab.receive(N2, Msg::InstallSnapshot { term: 1, snapshot: snapshot.clone(), chunk });
+        assert_eq!(*seen.only(), Msg::InstallSnapshotReply { term: 1, match_index, partial });
+        assert_eq!(lab.state.last_applied, match_index);
+    }
 }

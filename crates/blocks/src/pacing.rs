@@ -1,0 +1,83 @@
+//! Limits on what a server sends to repair a loss, so that the repair cannot crowd out new requests.
+//!
+//! Repeating everything that has no answer works only while links and servers have no limits. With
+//! limits, a backlog delays the answers, and the repetitions then add to the backlog. None of these limits
+//! applies to a run with only a [`FEW`] requests, such as one that a reader follows.
+
+use interleave_sim::declare::Unhashed;
+
+/// So many entries or requests are cheap enough to repeat at every timeout.
+pub const FEW: u64 = 8;
+
+/// The most entries or rows in a message to a server that catches up. It gets one such piece at a time.
+pub const PIECE: u64 = 32;
+
+/// So many answers earn one repetition.
+const ANSWERS_PER_REPEAT: u64 = 5;
+
+/// After so many timeouts without a word from its client, a request counts as abandoned.
+const TIMEOUTS_MAX: u8 = 64;
+
+/// A retry budget: beyond the first [`FEW`] requests, a server repeats only a share of what is answered.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Budget {
+    answers: u64,
+}
+
+impl Budget {
+    /// Counts an answer that has come while so many requests were open.
+    pub fn earn(&mut self, open: usize) {
+        if open as u64 > FEW {
+            self.answers = (self.answers + 1).min(PIECE * ANSWERS_PER_REPEAT);
+        }
+    }
+
+    /// Returns true if a request may be repeated that has so many others ahead of it.
+    pub fn allows(&mut self, ahead: usize) -> bool {
+        (ahead as u64) < FEW || self.spend()
+    }
+
+    /// Returns true if the answers have earned one more repetition.
+    pub fn spend(&mut self) -> bool {
+        let left = self.answers.checked_sub(ANSWERS_PER_REPEAT);
+        self.answers = left.unwrap_or(self.answers);
+        left.is_some()
+    }
+}
+
+/// Counts the timeouts of a request since its client last asked for it.
+///
+/// The count is no part of a state's hash. No exhaustive search goes deep enough to reach its limit.
+#[derive(Clone, Copy, Debug, Default, Hash)]
+pub struct Timeouts(Unhashed<u8>);
+
+impl Timeouts {
+    /// Counts a timeout.
+    pub fn add(&mut self) {
+        *self.0 = self.0.saturating_add(1);
+    }
+
+    /// Returns true if the client has probably given up.
+    pub fn is_abandoned(self) -> bool {
+        *self.0 > TIMEOUTS_MAX
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn repeats(budget: &mut Budget, open: usize) -> usize {
+        (0..open).filter(|ahead| budget.allows(*ahead)).count()
+    }
+
+    #[test]
+    fn repetitions_beyond_a_few_are_a_fifth_of_the_answers() {
+        let mut budget = Budget::default();
+        assert_eq!(repeats(&mut budget, 500), 8);
+        (0..50).for_each(|_| budget.earn(500));
+        assert_eq!([repeats(&mut budget, 500), repeats(&mut budget, 500)], [18, 8]);
+        (0..10_000).for_each(|_| budget.earn(500));
+        assert_eq!(repeats(&mut budget, 500), 40);
+    }
+}
