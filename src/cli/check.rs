@@ -140,6 +140,7 @@ fn check(name: &str) -> Result<Checked, Vec<String>> {
     for (lane, report) in &lanes {
         let idle = report.idle_actions.iter().map(idle::action_warning);
         warnings.extend(idle.map(|warning| format!("{lane}{warning}")));
+        warnings.extend(report.collapse.iter().map(|warning| format!("{lane}{warning}")));
         let empty = report.empty_expectations.iter();
         warnings
             .extend(empty.map(|(line, why)| format!("{lane}line {line} checks nothing: {why}.")));

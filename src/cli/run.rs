@@ -10,7 +10,7 @@ use crate::formats::json_lines;
 use crate::formats::metrics::Measured;
 use crate::formats::walk::Window;
 use crate::scenario::run::check_limits;
-use crate::scenario::{FullScenario, idle, trace, units};
+use crate::scenario::{FullScenario, collapse, idle, trace, units};
 use crate::sim::pair::Pair;
 use crate::sim::session::{Session, Watch};
 use crate::sim::tally::{ROWS, Tally};
@@ -123,14 +123,15 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         }
         printer.print_before(until + 1, out);
     }
-    let actions = idle::action_warnings(scenario, &runs);
-    actions.iter().for_each(warn);
+    let found =
+        [idle::action_warnings(scenario, &runs), collapse::warnings(scenario, &runs)].concat();
+    found.iter().for_each(warn);
     input.warn();
     let verdict = if stopped.is_none() { Verdict::Good } else { Verdict::Bad };
     if options.json {
         let events = std::mem::take(&mut printer.events);
         let mut end = end_as_json(runs, &printer.lanes, events, stopped);
-        end["warnings"] = [settings, actions].concat().into();
+        end["warnings"] = [settings, found].concat().into();
         out.json(&end);
         return Ok(verdict);
     }

@@ -8,7 +8,7 @@ const REFUSED: &str = include_str!("../regressions/raft/refused-commands.scenari
 const UNANSWERED: &str = include_str!("../regressions/quorum_store/no-answer-at-all.scenario");
 
 /// The warnings of a command that succeeds. Its JSON must have the same ones as its standard error.
-fn warnings(command: &str, text: &str) -> Vec<String> {
+pub fn warnings(command: &str, text: &str) -> Vec<String> {
     let output = interleave_with(&[command, "-", "--json"], text.as_bytes());
     assert!(output.status.success(), "{output:?}");
     let errors = String::from_utf8_lossy(&output.stderr);

@@ -1,6 +1,6 @@
-//! The warnings below the panels: those about the settings, and the actions that have no effect.
+//! The warnings below the panels: those about the settings, the actions that have no effect, and a collapse.
 //!
-//! Only a run shows the latter. So the script runs once in the background, up to its last action.
+//! Only a run shows the last two. So the script runs once in the background, as far as they need.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -8,8 +8,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::scenario::run::check_limits;
-use crate::scenario::{FullScenario, idle, parse_full};
+use crate::scenario::{FullScenario, Scenario, collapse, idle, parse_full};
 use crate::sim::session::{Session, Watch};
+use crate::types::Time;
 use crate::ui::components::warnings::warnings;
 use crate::ui::expectations::{PAUSE_MS, SLICE_MS};
 use crate::ui::hooks::browser;
@@ -57,8 +58,8 @@ impl Search {
         current: Rc<Cell<bool>>,
         publish: UseStateSetter<Vec<String>>,
     ) -> Search {
-        let has_actions = scenario.lanes().any(|lane| idle::last_action(lane).is_some());
-        let runs = has_actions.then(|| scenario.start_lanes(Watch::PROPERTIES).ok());
+        let has_work = scenario.lanes().any(|lane| end_of(lane).is_some());
+        let runs = has_work.then(|| scenario.start_lanes(Watch::PROPERTIES).ok());
         let mut runs = runs.flatten().unwrap_or_default();
         runs.iter_mut().for_each(|run| run.watch_actions());
         Search { scenario, runs, current, publish }
@@ -70,16 +71,23 @@ impl Search {
             return;
         }
         match self.run_slice() {
-            true => self.publish.set(idle::action_warnings(&self.scenario, &self.runs)),
+            true => {
+                let (scenario, runs) = (&self.scenario, &self.runs);
+                let mut found = idle::action_warnings(scenario, runs);
+                if scenario.lanes().any(collapse::is_possible) {
+                    found.extend(collapse::warnings(scenario, runs));
+                }
+                self.publish.set(found);
+            }
             false => browser::later(PAUSE_MS, move || self.advance()),
         }
     }
 
-    /// Returns true once every run has passed its last action, or has reached a limit.
+    /// Returns true once every run has reached its [`end_of`], or has reached a limit.
     fn run_slice(&mut self) -> bool {
         let begin = browser::now_ms();
         for (lane, run) in self.scenario.lanes().zip(&mut self.runs) {
-            let Some(end) = idle::last_action(lane) else { continue };
+            let Some(end) = end_of(lane) else { continue };
             while check_limits(&mut **run).is_ok() && run.run_to(end, AT_ONCE) == AT_ONCE {
                 if browser::now_ms() - begin > SLICE_MS {
                     return false;
@@ -88,4 +96,9 @@ impl Search {
         }
         true
     }
+}
+
+/// The time after which a run can give no further warning; `None` if it can give none.
+fn end_of(lane: &Scenario) -> Option<Time> {
+    idle::last_action(lane).max(collapse::is_possible(lane).then_some(lane.until))
 }

@@ -1,0 +1,98 @@
+//! Repairs do not cause a collapse, and a run that meets a real one says so.
+
+use interleave::scenario::{parse, run};
+use interleave::sim::session::Watch;
+
+use crate::warnings::warnings;
+
+const SECOND: u64 = 1_000_000;
+
+fn collapse(lines: &str) -> Option<String> {
+    let text = format!("interleave 1\n{lines}\n");
+    let found = warnings("check", &text);
+    assert_eq!(found, warnings("run", &text));
+    found.into_iter().find(|it| it.starts_with("the run ") || it.starts_with("requests fail"))
+}
+
+/// The link carries 430 requests a second. After the outage, each of 300 is sent seven times.
+#[test]
+fn a_retry_storm_is_named_with_a_cure_that_works() {
+    let storm =
+        "at 0s bandwidth 43kB/s\nat 1s load 300/s\nat 6s crash n1\nat 9s restart n1\nuntil 20s";
+    let warning = collapse(&format!("idempotence clients=1\n{storm}")).expect("a warning");
+    assert!(
+        warning.contains("retry storm") && warning.contains("`clients timeout=2s retry=off`"),
+        "{warning}"
+    );
+    let cured = format!(
+        "idempotence clients=1\nclients timeout=2s retry=off\n{storm}\nexpect at end load.recent.errors = 0"
+    );
+    assert_eq!(collapse(&cured), None);
+
+    let storm = "at 0s load 8/s spacing=even\nat 2s slow n2 10x\nat 5s slow n2 1x\nuntil 15s";
+    let warning = collapse(&format!("overload\n{storm}")).expect("a warning");
+    assert!(warning.contains("Server is saturated") && warning.contains("`retries`"), "{warning}");
+}
+
+#[test]
+fn neither_an_outage_nor_too_much_load_is_a_retry_storm() {
+    for lines in ["at 1s load 300/s\nat 6s crash n1", "at 1s load 900/s"] {
+        let text = format!("idempotence clients=1\nat 0s bandwidth 43kB/s\n{lines}\nuntil 12s");
+        assert_eq!(collapse(&format!("{text}\nexpect at end load.recent.errors > 50%")), None);
+    }
+}
+
+#[test]
+fn a_run_says_what_its_protocol_does_not_repair() {
+    let lines = "locks work=2s..2s lease=1s\nat 0.1s n3 update\nuntil 30s";
+    assert!(collapse(lines).is_some_and(|warning| warning.contains("outlasts its `lease`")));
+    assert_eq!(collapse(&lines.replace("lease=1s", "lease=3s")), None);
+}
+
+/// The events of ten seconds long after a load has ended, while some servers stay down.
+fn idle_events(protocol: &str, down: &[&str], rate: u32) -> u64 {
+    let crashes = String::from_iter(down.iter().map(|node| format!("at 2s crash {node}\n")));
+    let text = format!(
+        "interleave 1\n{protocol}\nat 1s load {rate}/s\n{crashes}at 5s load off\nuntil 40s"
+    );
+    let scenario = parse(&text).scenario.expect("a valid text");
+    let mut session = scenario.start(Watch::RAW).expect("it starts");
+    let [before, after] = [30, 40].map(|second| {
+        run::advance(&mut *session, second * SECOND).expect("no limit");
+        session.step_count()
+    });
+    after - before
+}
+
+#[test]
+fn abandoned_requests_are_not_repeated_for_ever() {
+    for (protocol, down) in [
+        ("pbft", &["n1", "n2"][..]),
+        ("atomic_register", &["n2", "n3"]),
+        ("quorum_store", &["n2", "n3"]),
+        ("sharding", &["n3"]),
+    ] {
+        // Replicas of PBFT that wait for a view repeat their request for it, once for each status.
+        let (without, with) = (idle_events(protocol, down, 1), idle_events(protocol, down, 50));
+        assert!(
+            with <= without + without / 4,
+            "{protocol}: {with} events, and {without} after a light load"
+        );
+    }
+}
+
+/// These must finish what they have begun, so they go on, but with a few messages at a time.
+#[test]
+fn unfinished_work_is_repeated_at_a_bounded_rate() {
+    for (protocol, down) in [
+        ("multi_paxos nodes=3", &["n2", "n3"][..]),
+        ("saga", &["n3"]),
+        ("consistent_hashing", &["n1", "n2"]),
+    ] {
+        let (some, many) = (idle_events(protocol, down, 50), idle_events(protocol, down, 200));
+        assert!(
+            many <= some + some / 4,
+            "{protocol}: {many} events, and {some} after a lighter load"
+        );
+    }
+}
