@@ -52,7 +52,8 @@ fn recovers(session: &mut dyn Session, what: &dyn Fn() -> String) {
     let balance = session.node(NodeId(2)).view.panels[1].text()[0].clone();
     assert_eq!(balance, expected, "{}", what());
     let kept = session.judge(session.promise(), &Limits::default()).kept;
-    assert_eq!(kept, Some(true), "{}", what());
+    let is_answered = matches!(calls[0].outcome, Outcome::Done { .. });
+    assert_eq!(kept, is_answered.then_some(true), "{}", what());
 }
 
 /// Stops here and after every further step until that time.

@@ -178,6 +178,10 @@ impl Review<'_> {
             let line = setting.line(&scenario.document, 0).unwrap_or(1);
             self.advice(before + line as usize, setting.warning.trim_end_matches('.'));
         }
+        // What an action finds depends on the code, which the reader writes.
+        if scenario.entry.runs_code() {
+            return;
+        }
         for (line, why) in idle::actions(scenario, session) {
             self.advice(before + line as usize, format!("this action has no effect: {why}"));
         }
