@@ -12,7 +12,7 @@ use super::progress::Progress;
 use super::values::{self, with_nearest};
 use super::{Out, Verdict, fuzz_code, remark};
 use crate::fuzz;
-use crate::fuzz::progress::{Stall, Trial};
+use crate::fuzz::progress::{Stall, StressTrial, Trial};
 use crate::fuzz::shrink;
 use crate::fuzz::user_code::{self, Plan};
 use crate::fuzz::{Examination, Violation};
@@ -33,6 +33,10 @@ const MAX_SHRUNK: usize = 4;
 
 /// One of this many short seeds also has a trial of progress, which takes as long as many runs.
 const SEEDS_PER_TRIAL: u64 = 32;
+/// One of this many short seeds also has a stress trial, which takes longer still.
+const SEEDS_PER_STRESS_TRIAL: u64 = 1_024;
+/// With `--progress`, one of this many seeds has a stress trial.
+const TRIALS_PER_STRESS_TRIAL: u64 = 4;
 
 /// The word for every protocol.
 pub const ALL: &str = "all";
@@ -167,6 +171,14 @@ enum Tried {
     Skipped,
     Passed,
     Stalled(Box<Trial>, Stall),
+    StalledUnderStress(Box<StressTrial>, Stall),
+}
+
+fn try_stress(entry: &'static Entry, seed: u64) -> Result<Tried, String> {
+    TRIED.set(Some((entry.info.id, seed)));
+    let Some(trial) = StressTrial::new(entry, seed) else { return Ok(Tried::Skipped) };
+    let stalled = trial.stall()?.map(|stall| Tried::StalledUnderStress(Box::new(trial), stall));
+    Ok(stalled.unwrap_or(Tried::Passed))
 }
 
 fn try_progress(entry: &'static Entry, seed: u64) -> Result<Tried, String> {
@@ -245,11 +257,20 @@ impl Counterexample {
         }
     }
 
-    /// Shrinks a trial that fails.
-    fn of_trial(trial: Trial, stall: Stall) -> Counterexample {
-        let (trial, stall) = trial.shrink(stall);
-        let small = trial.scenario(&stall);
-        Counterexample {
+    /// Shrinks a trial, if it has failed.
+    fn of_trial(tried: Tried) -> Option<Counterexample> {
+        let (small, stall) = match tried {
+            Tried::Skipped | Tried::Passed => return None,
+            Tried::Stalled(trial, stall) => {
+                let (trial, stall) = trial.shrink(stall);
+                (trial.scenario(&stall), stall)
+            }
+            Tried::StalledUnderStress(trial, stall) => {
+                let (trial, stall) = trial.shrink(stall);
+                (trial.scenario(&stall), stall)
+            }
+        };
+        Some(Counterexample {
             seed: small.setup.seed,
             lines: small.setup.script.len(),
             name: stall.check.name().to_string(),
@@ -257,7 +278,7 @@ impl Counterexample {
             text: small.to_text(),
             because: with_names(&small, stall.because),
             warnings: Vec::new(),
-        }
+        })
     }
 }
 
@@ -305,7 +326,11 @@ impl Campaign {
                 let has_trials = !options.long && flaw.is_none();
                 seeds.retain(|seed| has_trials && seed % SEEDS_PER_TRIAL == 0);
             }
-            campaign.run_trials(entry, &seeds)?;
+            campaign.run_trials(&seeds, |seed| try_progress(entry, *seed))?;
+            let gap =
+                if options.progress { TRIALS_PER_STRESS_TRIAL } else { SEEDS_PER_STRESS_TRIAL };
+            seeds.retain(|seed| seed % gap == 0);
+            campaign.run_trials(&seeds, |seed| try_stress(entry, *seed))?;
             done = end;
         }
         Ok(campaign)
@@ -343,12 +368,16 @@ impl Campaign {
         Ok(())
     }
 
-    fn run_trials(&mut self, entry: &'static Entry, seeds: &[u64]) -> Result<(), String> {
-        for tried in parallel::map(seeds, |seed| try_progress(entry, *seed)) {
+    fn run_trials(
+        &mut self,
+        seeds: &[u64],
+        play: impl Fn(&u64) -> Result<Tried, String> + Sync,
+    ) -> Result<(), String> {
+        for tried in parallel::map(seeds, play) {
             let tried = tried?;
             self.trials += u64::from(!matches!(tried, Tried::Skipped));
-            if let (Tried::Stalled(trial, stall), None) = (tried, &self.counterexample) {
-                self.counterexample = Some(Counterexample::of_trial(*trial, stall));
+            if self.counterexample.is_none() {
+                self.counterexample = Counterexample::of_trial(tried);
             }
         }
         Ok(())

@@ -1,10 +1,10 @@
 //! The trials of progress pass for every protocol, and fail for a toy with each kind of fault.
 
-use interleave::fuzz::progress::{Check, Trial};
+use interleave::fuzz::progress::{Check, StressTrial, Trial};
 use interleave::protocols::{CATALOG, Entry};
 use interleave::scenario::{parse_with, run};
 use interleave::sim::info::{Count, Importance, Info, MessageInfo, NoteInfo, Params, RoleInfo};
-use interleave::sim::load::{Arrival, Fate};
+use interleave::sim::load::{Arrival, Fate, size_with};
 use interleave::sim::protocol::{Cx, Protocol, Servers};
 use interleave::spec::Nothing;
 use interleave::view::{MessageView, NodeId, NodeNames, NodeView, Tone};
@@ -17,6 +17,7 @@ const SLOW_AFTER_A_CRASH: u8 = 4;
 const MUTE_AFTER_A_CRASH: u8 = 5;
 const BEHIND_AFTER_A_CRASH: u8 = 6;
 const BEHIND_AFTER_A_WIPE: u8 = 7;
+const SENDS_ITS_HISTORY: u8 = 8;
 
 const FRONT: NodeId = NodeId(0);
 const BACK: NodeId = NodeId(1);
@@ -129,6 +130,10 @@ impl<const FAULT: u8> Protocol for Echo<FAULT> {
         0
     }
 
+    fn size((number, _): &Msg) -> u64 {
+        size_with(if FAULT == SENDS_ITS_HISTORY { *number as usize / 100 } else { 0 })
+    }
+
     fn view(&self, (me, _): &Self::State, _names: NodeNames) -> NodeView {
         let (headline, fields, panels, quorums) = Default::default();
         let (role, tone) = (INFO.roles[me.index()].id, Tone::Neutral);
@@ -145,11 +150,12 @@ impl<const FAULT: u8> Protocol for Echo<FAULT> {
 
     fn position(&self, node: NodeId, servers: &Servers<'_, Self>) -> Option<u64> {
         // Without a retry, even a sound n2 stays behind until the next request.
-        (FAULT >= BEHIND_AFTER_A_CRASH).then(|| servers.states[node.index()].1.latest)
+        matches!(FAULT, BEHIND_AFTER_A_CRASH | BEHIND_AFTER_A_WIPE)
+            .then(|| servers.states[node.index()].1.latest)
     }
 }
 
-static ECHOES: [Entry; 8] = [
+static ECHOES: [Entry; 9] = [
     Entry::of::<Echo<SOUND>>(),
     Entry::of::<Echo<SUSPECTS>>(),
     Entry::of::<Echo<REPEATS>>(),
@@ -158,6 +164,7 @@ static ECHOES: [Entry; 8] = [
     Entry::of::<Echo<MUTE_AFTER_A_CRASH>>(),
     Entry::of::<Echo<BEHIND_AFTER_A_CRASH>>(),
     Entry::of::<Echo<BEHIND_AFTER_A_WIPE>>(),
+    Entry::of::<Echo<SENDS_ITS_HISTORY>>(),
 ];
 
 fn trials(entry: &'static Entry, seeds: u64) -> impl Iterator<Item = Trial> {
@@ -187,6 +194,27 @@ fn each_kind_of_stall_is_found_and_shrunk_to_a_scenario() {
         let text = trial.scenario(&stall).to_text();
         assert!(stall.check == check && text.contains(line), "{fault}: {stall:?}\n{text}");
         assert!(parse_with(&text, std::slice::from_ref(entry)).scenario.is_some(), "{text}");
+    }
+}
+
+#[test]
+fn stalls_near_the_capacity_are_found_and_shrunk_to_a_scenario() {
+    let stalls = |fault: u8| {
+        let trials = (0..8).filter_map(move |seed| StressTrial::new(&ECHOES[fault as usize], seed));
+        trials.filter_map(|trial| Some((trial.stall().expect("a run")?, trial)))
+    };
+    assert_eq!(stalls(SOUND).next().map(|(stall, _)| stall), None);
+    for (fault, check, line) in [
+        (SENDS_ITS_HISTORY, Check::Endurance, "bandwidth"),
+        (MUTE_AFTER_A_CRASH, Check::RecoveryUnderLoad, "crash n2"),
+    ] {
+        let found = stalls(fault).find(|(stall, _)| stall.check == check);
+        let (stall, trial) = found.unwrap_or_else(|| panic!("{fault} is not found"));
+        let (trial, stall) = trial.shrink(stall);
+        let text = trial.scenario(&stall).to_text();
+        assert!(stall.check == check && text.contains(line), "{fault}: {stall:?}\n{text}");
+        let entry = std::slice::from_ref(&ECHOES[fault as usize]);
+        assert!(parse_with(&text, entry).scenario.is_some(), "{text}");
     }
 }
 

@@ -1,9 +1,11 @@
 //! Plays both runs of a trial, and compares them.
 
 use super::trial::{Trial, WINDOW};
+use crate::fuzz::ending::cut_script;
 use crate::fuzz::judge::first_violation;
+use interleave_catalog::Entry;
 use interleave_model::types::{SECOND, Span, Time};
-use interleave_scenario::{Scenario, run};
+use interleave_scenario::{Scenario, collapse, run};
 use interleave_sim::action::Action;
 use interleave_sim::meter::{Metric, SLICE};
 use interleave_sim::session::{Call, Outcome, Session, Watch};
@@ -21,6 +23,12 @@ pub enum Check {
     Calm,
     /// After the faults, throughput, latency and the replicas return while requests continue.
     RecoveryUnderLoad,
+    /// Below its measured capacity, a cluster without faults keeps up for as long as the load lasts.
+    Endurance,
+    /// When the load has ended, nothing is left of it.
+    Drain,
+    /// After all servers have restarted, they answer again within their time for recovery.
+    Restart,
 }
 
 /// A failed check.
@@ -50,7 +58,27 @@ impl Check {
         match self {
             Check::Calm => "calm",
             Check::RecoveryUnderLoad => "recovery under load",
+            Check::Endurance => "endurance",
+            Check::Drain => "draining",
+            Check::Restart => "recovery from a restart",
         }
+    }
+}
+
+impl Stall {
+    /// Ends a run where the check has failed, and gives it a title that says so.
+    pub(super) fn cut(&self, scenario: Scenario) -> Scenario {
+        let what = match self.check {
+            Check::Calm => "trouble without a fault",
+            Check::RecoveryUnderLoad => "no recovery under load",
+            Check::Endurance => "a stall below the capacity",
+            Check::Drain => "work that outlasts the load",
+            Check::Restart => "no recovery from a restart",
+        };
+        let mut scenario = Scenario { until: self.at, ..scenario };
+        scenario.title = format!("{}: {what}", scenario.entry.info.title);
+        cut_script(&mut scenario.setup.script, self.at);
+        scenario
     }
 }
 
@@ -70,14 +98,7 @@ impl Trial {
 
     /// Returns the run in which a check has failed, with a title that says so.
     pub fn scenario(&self, stall: &Stall) -> Scenario {
-        let (scenario, what) = match stall.check {
-            Check::Calm => (self.calm.clone(), "trouble without a fault"),
-            Check::RecoveryUnderLoad => (self.troubled(), "no recovery under load"),
-        };
-        let mut scenario = Scenario { until: stall.at, ..scenario };
-        scenario.title = format!("{}: {what}", scenario.entry.info.title);
-        crate::fuzz::ending::cut_script(&mut scenario.setup.script, stall.at);
-        scenario
+        stall.cut(if stall.check == Check::Calm { self.calm.clone() } else { self.troubled() })
     }
 
     fn may_refuse(&self) -> bool {
@@ -95,12 +116,8 @@ impl Trial {
         while session.now() < *until {
             let next = session.now() + SLICE;
             run::advance(session, next)?;
-            let mut notes = entry.info.notes.iter().enumerate();
-            let alarm = notes.find(|(place, note)| {
-                session.notes_reached() >> place & 1 == 1 && entry.fuzzing.alarms.contains(&note.id)
-            });
-            if let Some((_, note)) = alarm {
-                return Err(format!("a node reports `{}`", note.id));
+            if let Some(note) = alarm(entry, session) {
+                return Err(format!("a node reports `{note}`"));
             }
             if let Some(kind) = session.repeated() {
                 return Err(format!("a message `{kind}` is sent twice"));
@@ -144,7 +161,7 @@ impl Trial {
         if !loses_disk || self.calm.entry.fuzzing.counts_lost_disks {
             keeps_properties(session)?;
         }
-        if session.is_beyond_repair() {
+        if collapse::beyond_repair(self.calm.entry, session).is_some() {
             return Ok(());
         }
 
@@ -196,7 +213,14 @@ fn total(session: &dyn Session, metric: Metric) -> u64 {
     session.truth().map_or(0, |truth| truth.total(metric))
 }
 
-fn keeps_properties(session: &dyn Session) -> Result<(), String> {
+/// Returns a note of trouble that a node has reported since the run began to listen.
+pub(super) fn alarm(entry: &Entry, session: &dyn Session) -> Option<&'static str> {
+    let notes = entry.info.notes.iter().enumerate();
+    let reached = notes.filter(|(place, _)| session.notes_reached() >> place & 1 == 1);
+    reached.map(|(_, note)| note.id).find(|id| entry.fuzzing.alarms.contains(id))
+}
+
+pub(super) fn keeps_properties(session: &dyn Session) -> Result<(), String> {
     let Some(violation) = first_violation(session) else { return Ok(()) };
     Err(format!("{} is violated: {}", violation.kind.name(session.info()), violation.because))
 }

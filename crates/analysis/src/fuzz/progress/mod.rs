@@ -3,13 +3,15 @@
 //! A [`Trial`] is a run under steady requests, played twice with the same arrivals. Without its
 //! faults it must be *calm*. With them it must *recover under load*: end as well as the calm run
 //! does, while the requests continue. So the protocol is measured against itself, and needs no
-//! figures of its own.
+//! figures of its own. That load is light; the module `stress` has a trial near the capacity.
 
 mod judge;
 mod shrink;
+mod stress;
 mod trial;
 
 pub use judge::{Check, Stall};
+pub use stress::StressTrial;
 pub use trial::Trial;
 
 #[cfg(test)]
