@@ -42,7 +42,7 @@ pub struct World {
     pub notes_reached: u128,
     /// `None` unless fuzzing looks for repeated messages.
     pub(crate) repeats: Option<Box<Repeats>>,
-    /// The actions that have changed nothing; `None` unless somebody collects them.
+    /// The actions that have changed nothing; `None` unless the run watches its actions.
     pub(crate) idle_actions: Option<Vec<IdleAction>>,
     /// What the run records and checks.
     pub watch: Watch,
