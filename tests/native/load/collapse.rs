@@ -34,9 +34,44 @@ fn a_retry_storm_is_named_with_a_cure_that_works() {
     assert!(warning.contains("Server is saturated") && warning.contains("`retries`"), "{warning}");
 }
 
+/// Users that give up cannot replace what they have written, so ever more siblings travel.
+#[test]
+fn growing_siblings_are_named_with_a_cure_that_works() {
+    let run = "at 0s bandwidth 51kB/s\nat 3s load 127/s keys=46\nat 16s crash n1\nat 19s restart n1
+until 35s";
+    let head = "quorum_store nodes=3 clients=3 read=1";
+    let warning = collapse(&format!("{head}\n{run}")).expect("a warning");
+    assert!(warning.ends_with("The cure is `conflicts=last_writer_wins`."), "{warning}");
+    let recovers = "expect at end load.recent.errors = 0";
+    assert_eq!(collapse(&format!("{head} conflicts=last_writer_wins\n{run}\n{recovers}")), None);
+}
+
+/// The router's queue stays full, but most requests get through at some attempt.
+#[test]
+fn a_retry_storm_whose_retries_succeed_is_named_too() {
+    let run = "sharding clients=1\nat 0s serve all time=2.8ms queue=100\nat 3s load 90/s
+at 10s crash all\nat 13s restart all\nuntil 30s";
+    let warning = collapse(run).expect("a warning");
+    assert!(warning.contains("retry storm") && warning.contains("times as long"), "{warning}");
+}
+
+/// The database takes 20 queries a second, and the cache has saved it the rest.
+#[test]
+fn a_cache_that_does_not_refill_is_named_with_a_cure_that_works() {
+    let run = "at 0s load 60/s over=20s keys=100\nat 40s crash n2\nat 43s restart n2\nuntil 70s";
+    let warning = collapse(&format!("caching\n{run}")).expect("a warning");
+    assert!(warning.ends_with("do not refill it. The cure is `workers=4`."), "{warning}");
+    let recovers = "expect at end load.recent.errors = 0";
+    assert_eq!(collapse(&format!("caching workers=4\n{run}\n{recovers}")), None);
+}
+
 #[test]
 fn neither_an_outage_nor_too_much_load_is_a_retry_storm() {
-    for lines in ["at 1s load 300/s\nat 6s crash n1", "at 1s load 900/s"] {
+    for lines in [
+        "at 1s load 300/s\nat 6s crash n1",
+        "at 1s load 900/s",
+        "at 1s load 300/s\nat 6s bandwidth 10kB/s",
+    ] {
         let text = format!("idempotence clients=1\nat 0s bandwidth 43kB/s\n{lines}\nuntil 12s");
         assert_eq!(collapse(&format!("{text}\nexpect at end load.recent.errors > 50%")), None);
     }

@@ -3,12 +3,12 @@
 use crate::Scenario;
 use interleave_catalog::Entry;
 use interleave_model::types::{MILLISECOND, SECOND, Span, Time};
-use interleave_sim::RecoveryChecker;
 use interleave_sim::action::Action;
 use interleave_sim::info::ParamValue;
 use interleave_sim::load::Slowdown;
 use interleave_sim::meter::{Meter, SLICE};
 use interleave_sim::session::{Recovery, Session, Setup};
+use interleave_sim::{Curve, RecoveryChecker};
 
 /// The parameter by which the callers of a protocol with an entrance repeat their requests.
 const RETRIES: &str = "retries";
@@ -19,6 +19,8 @@ const SECONDS: u64 = 2;
 const BUSY: u32 = 950;
 /// A link that needs so long for what waits is saturated.
 const BACKLOG: Time = 100 * MILLISECOND;
+/// Requests that take so many times as long suffer, even if their retries succeed.
+const SLOWER: u64 = 3;
 
 /// The requests of some seconds.
 #[derive(Default)]
@@ -27,6 +29,8 @@ struct Counts {
     attempts: u64,
     answered: u64,
     errors: u64,
+    /// The sum of the latencies.
+    waited: Time,
 }
 
 impl Counts {
@@ -38,6 +42,7 @@ impl Counts {
             counts.attempts += sample.attempts;
             counts.answered += sample.answered;
             counts.errors += sample.errors;
+            counts.waited += sample.mean_and_max.map_or(0, |(mean, _)| mean * sample.answered);
         }
         counts
     }
@@ -46,11 +51,25 @@ impl Counts {
     fn tries(&self) -> u64 {
         10 * self.attempts / self.arrived.max(1)
     }
+
+    fn latency(&self) -> Time {
+        self.waited / self.answered.max(1)
+    }
+
+    /// What the users notice, as the end of a sentence.
+    fn harm(&self, usual: &Counts) -> Option<String> {
+        if self.errors * 50 > self.arrived {
+            let failed = (100 * self.errors / self.arrived.max(1)).min(100);
+            return Some(format!(", and {failed} % of the requests fail"));
+        }
+        let factor = self.latency().checked_div(usual.latency()).filter(|it| *it >= SLOWER)?;
+        Some(format!(", and the requests take {factor} times as long"))
+    }
 }
 
 /// Returns the warning for a run that ends in a collapse, if it does.
 pub fn warning(entry: &Entry, run: &dyn Session) -> Option<String> {
-    overload(entry, run).or_else(|| beyond_repair(entry, run))
+    overload(entry, run).map(|(words, _)| words).or_else(|| beyond_repair(entry, run))
 }
 
 /// The warnings of a scenario's runs. Of two runs, each begins with its title.
@@ -90,63 +109,94 @@ pub fn beyond_repair(entry: &Entry, run: &dyn Session) -> Option<String> {
     }
 }
 
-/// Describes an overload that sustains itself, and its cure: all servers run, but one of them or a link is
-/// saturated at a rate that they have served before.
-pub fn overload(entry: &Entry, run: &dyn Session) -> Option<String> {
-    let (truth, end) = (run.truth()?, run.now() / SLICE * SLICE);
-    let meter = truth.meter()?;
-    let now = Counts::before(meter, end);
-    let is_well =
-        |node| truth.is_absent(node) || run.node(node).up && truth.slowdown(node) == Slowdown::NONE;
-    if now.errors * 50 <= now.arrived || !run.names().servers().all(is_well) {
-        return None;
-    }
-    let earlier = (SECONDS..=end / SECOND).map(|second| Counts::before(meter, second * SECOND));
-    let as_many =
-        earlier.filter(|it| it.errors * 100 <= it.arrived && it.answered * 10 >= now.arrived * 9);
-    let usual = as_many.map(|it| it.tries()).min()?;
-    let failed = (100 * now.errors / now.arrived.max(1)).min(100);
-    let state = format!("{}, and {failed} % of the requests fail", saturated(run)?);
-
-    if now.tries() * 4 < usual * 5 {
-        let growth = entry
-            .exceptions
-            .growth
-            .filter(|_| cured(entry, run.setup()).params != run.setup().params)?;
-        let (why, (name, word)) = (growth.why, growth.cure);
-        return Some(format!(
-            "the run ends in an overload: {state}. Its messages have grown: {why}. The cure is `{name}={word}`."
-        ));
-    }
-    let cure = match entry.entrance {
-        None => "to wait instead of retrying: `clients timeout=2s retry=off`",
-        Some(_) => "fewer `retries`",
-    };
-    let [now, usual] = [now.tries(), usual].map(|tries| format!("{}.{}", tries / 10, tries % 10));
-    Some(format!(
-        "the run ends in a retry storm: {state}. A request takes {now} attempts, and took {usual} while this \
-         load was served. The cure is {cure}."
-    ))
+/// What ends an overload.
+#[derive(Clone, Copy)]
+pub enum Cure {
+    NoRetries,
+    /// Another value of the parameter at this place.
+    Param(usize, ParamValue),
 }
 
-/// Returns a setup with the cures that [`overload`] names.
-pub fn cured(entry: &Entry, setup: &Setup) -> Setup {
-    let mut setup = setup.clone();
-    if entry.entrance.is_none() && entry.allows_retries {
-        (setup.clients.retry, setup.clients.timeout) =
-            (false, setup.clients.timeout.max(2 * SECOND));
-    }
-    for (param, value) in entry.info.params.iter().zip(&mut setup.params.values) {
-        match entry.exceptions.growth.map(|growth| growth.cure) {
-            Some((name, word)) if name == param.name => *value = ParamValue::Choice(word),
-            _ if param.name == RETRIES => *value = ParamValue::Count(0),
-            _ => {}
+impl Cure {
+    /// Returns a setup that has this cure.
+    pub fn applied(self, entry: &Entry, setup: &Setup) -> Setup {
+        let mut setup = setup.clone();
+        let Setup { params, clients, given, .. } = &mut setup;
+        match (self, entry.info.params.iter().position(|param| param.name == RETRIES)) {
+            (Cure::Param(place, value), _) => params.values[place] = value,
+            _ if entry.entrance.is_none() => {
+                (clients.retry, clients.timeout) = (false, clients.timeout.max(2 * SECOND));
+            }
+            (_, Some(place)) => params.values[place] = ParamValue::Count(0),
+            (_, None) => {
+                let is_kept = |word: &String| word.split_once('=').is_none_or(|it| it.0 != RETRIES);
+                given.iter_mut().for_each(|(_, words)| words.retain(is_kept));
+            }
         }
+        setup
     }
-    for (_, words) in &mut setup.given {
-        words.retain(|word| word.split_once('=').is_none_or(|(name, _)| name != RETRIES));
+}
+
+/// Describes an overload that sustains itself: all servers run, but one of them or a link is saturated
+/// at a rate that they have served before.
+pub fn overload(entry: &Entry, run: &dyn Session) -> Option<(String, Cure)> {
+    let (truth, setup, end) = (run.truth()?, run.setup(), run.now() / SLICE * SLICE);
+    let is_well =
+        |node| truth.is_absent(node) || run.node(node).up && truth.slowdown(node) == Slowdown::NONE;
+    let saturated = saturated(run).filter(|_| run.names().servers().all(is_well))?;
+    let now = Counts::before(truth.meter()?, end);
+    let usual = served_before(truth.meter()?, setup, end, now.arrived)?;
+    let harm = now.harm(&usual);
+
+    let can_retry = entry.entrance.is_some() || entry.allows_retries && setup.clients.retry;
+    if can_retry && now.tries() * 4 >= usual.tries() * 5 {
+        let (harm, [now, usual]) =
+            (harm?, [now.tries(), usual.tries()].map(|it| format!("{}.{}", it / 10, it % 10)));
+        let cure = match entry.entrance {
+            None => "to wait instead of retrying: `clients timeout=2s retry=off`",
+            Some(_) => "fewer `retries`",
+        };
+        let words = format!(
+            "the run ends in a retry storm: {saturated}{harm}. A request takes {now} attempts, and \
+             took {usual} while this load was served. The cure is {cure}."
+        );
+        return Some((words, Cure::NoRetries));
     }
-    setup
+
+    let overload = entry.exceptions.overload?;
+    let note = entry.info.notes.iter().position(|note| note.id == overload.note)?;
+    let (why, (name, value)) = (overload.why, (overload.cure)(&setup.params));
+    let place = entry.info.params.iter().position(|param| param.name == name)?;
+    // A link can fall behind unnoticed, if the quorums do without it.
+    let is_unnoticed = truth.longest_backlog().is_some_and(|(_, wait)| wait >= SECOND);
+    let harm = harm.or(is_unnoticed.then(String::new))?;
+    (run.notes_reached() >> note & 1 == 1 && setup.params.values[place] != value).then(|| {
+        let words = format!(
+            "the run ends in an overload: {saturated}{harm}. {why}. The cure is `{name}={value}`."
+        );
+        (words, Cure::Param(place, value))
+    })
+}
+
+/// The best seconds in which as many requests were served as have `arrived` before the `end`, with the
+/// same limits of servers and links, and with keys that were as popular.
+fn served_before(meter: &Meter, setup: &Setup, end: Time, arrived: u64) -> Option<Counts> {
+    // At a low rate, chance makes some seconds much busier than the load asks for.
+    let sent = |time| Curve::expected_requests(&setup.script, time);
+    let asked = arrived.min(sent(end) - sent(end.saturating_sub(SECONDS * SECOND)));
+    let last_change = |time: Time| {
+        let earlier = setup.script.iter().take_while(|line| line.moment.at < time);
+        let changes = earlier.map(|line| &line.action).filter(|action| match action {
+            Action::Load(load) => load.skew.is_some(),
+            _ => matches!(action, Action::Serve(..) | Action::Bandwidth(..)),
+        });
+        changes.last()
+    };
+    let ends = (SECONDS..=end / SECOND).map(|second| second * SECOND);
+    let alike = ends.filter(|time| asked > 0 && last_change(time - SECOND) == last_change(end));
+    let counts = alike.map(|time| Counts::before(meter, time));
+    let served = counts.filter(|it| it.errors * 100 <= it.arrived && it.answered * 10 >= asked * 9);
+    served.min_by_key(|it| (it.tries(), it.latency()))
 }
 
 /// Names the server or the link that cannot keep up.

@@ -1,7 +1,7 @@
 //! The cases in which a protocol does not promise progress, in words for its users.
 
 use super::demand::Demand;
-use super::info::Params;
+use super::info::{ParamValue, Params};
 
 /// What the trials of progress do not demand of a protocol. A run that meets such a case says so.
 #[derive(Clone, Copy)]
@@ -15,23 +15,27 @@ pub struct Exceptions {
     pub beyond_repair: Option<&'static str>,
     /// The round trips of a request, if its client cannot repeat it.
     pub round_trips: u64,
-    /// Why its messages can grow until a link no longer carries the same load.
-    pub growth: Option<Growth>,
+    /// Why it can stay overloaded at a rate that it has served, although requests are not repeated.
+    pub overload: Option<Overload>,
 }
 
-/// A reason for growing messages, with its cure.
+/// The name of a parameter, and the value that ends an overload.
+type Cure = fn(&Params) -> (&'static str, ParamValue);
+
+/// A reason for an overload that sustains itself.
 #[derive(Clone, Copy)]
 #[doc(hidden)]
-pub struct Growth {
+pub struct Overload {
+    /// The note without which a run cannot have this reason.
+    pub note: &'static str,
     pub why: &'static str,
-    /// A parameter with choices, and the word that ends the growth.
-    pub cure: (&'static str, &'static str),
+    pub cure: Cure,
 }
 
 impl Exceptions {
     /// No exception.
     pub const NONE: Exceptions =
-        Exceptions { caution: |_, _| None, beyond_repair: None, round_trips: 1, growth: None };
+        Exceptions { caution: |_, _| None, beyond_repair: None, round_trips: 1, overload: None };
 
     /// Sets the field of this name.
     pub const fn caution(self, caution: fn(&Params, Demand) -> Option<String>) -> Exceptions {
@@ -49,7 +53,7 @@ impl Exceptions {
     }
 
     /// Sets the field of this name.
-    pub const fn growth(self, why: &'static str, cure: (&'static str, &'static str)) -> Exceptions {
-        Exceptions { growth: Some(Growth { why, cure }), ..self }
+    pub const fn overload(self, note: &'static str, why: &'static str, cure: Cure) -> Exceptions {
+        Exceptions { overload: Some(Overload { note, why, cure }), ..self }
     }
 }

@@ -136,6 +136,7 @@ impl QuorumStore {
         }
         if own {
             if !operation.reads() {
+                state.journal.stored.push(key.clone());
                 state.copies.insert(key, operation.copy.clone());
             }
             operation.answered.push((state.me, operation.copy.clone()));

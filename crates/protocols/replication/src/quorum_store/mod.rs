@@ -86,7 +86,7 @@ use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::chunks::Chunks;
 use interleave_sim::declare::Unhashed;
-use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::info::{Info, Knob, ParamValue, Params};
 use interleave_sim::keys;
 use interleave_sim::load::size_with;
 use interleave_sim::protocol::{Cx, Dashboard, Protocol, Request, Servers, TimerTag};
@@ -169,6 +169,8 @@ pub struct State {
 #[doc(hidden)]
 pub struct Journal {
     events: Unhashed<Chunks<Event>>,
+    /// The key of each copy that it has written or merged.
+    stored: Unhashed<Chunks<Rc<str>>>,
     recent: Unhashed<Recent>,
     /// The last write that it has received from a client, with its key.
     last: Unhashed<Option<(Rc<str>, Written)>>,
@@ -245,10 +247,10 @@ impl Protocol for QuorumStore {
     const EXCEPTIONS: Exceptions = Exceptions::NONE
         .caution(|_, demand| unless_faster(AGAIN_US, demand.network.round_trip(), "requests"))
         .round_trips(2)
-        .growth(
-            "users write without reading first, so each one adds a sibling that travels \
-             with the key",
-            (Param::KEEP_SIBLINGS.name, "last_writer_wins"),
+        .overload(
+            Note::SiblingsLeft.id(),
+            "Users write without reading first, so each one adds a sibling that travels with the key",
+            |_| (Param::KEEP_SIBLINGS.name, ParamValue::Choice("last_writer_wins")),
         );
     type State = State;
     type Msg = Msg;
@@ -476,6 +478,7 @@ impl QuorumStore {
         let own = state.copies.entry(key.clone()).or_default();
         let news = own.merge(copy);
         self.resolve(own);
+        state.journal.stored.push(key.clone());
         if news {
             cx.report(Note::CopyUpdated, || [key.clone().into()]);
         }

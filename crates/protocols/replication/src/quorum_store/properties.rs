@@ -8,6 +8,7 @@ use super::{Copy, Event, QuorumStore, State};
 use interleave_blocks::clocks::vector::Vector;
 use interleave_blocks::siblings::{Dot, Seen};
 use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::Servers;
 use interleave_sim::verdict::Verdicts;
 
@@ -44,6 +45,7 @@ struct Writer {
 #[derive(Clone, Default, Hash)]
 struct Checked {
     events: u64,
+    stored: Unhashed<u64>,
     /// The reads in progress, by client and request: what was acknowledged when each began.
     reads: BTreeMap<(NodeId, u64), Vector>,
     /// Each hint with the writes that it keeps.
@@ -210,10 +212,13 @@ impl Monitor {
         }
     }
 
-    /// Checks that only writes that a later writer had seen are gone.
-    fn check_copies(&self, check: &mut Check<'_>) {
-        let (me, names) = (check.state.me, check.servers.names);
-        for (key, copy) in &check.state.copies {
+    /// Checks that only writes that a later writer had seen are gone from the copies that have changed.
+    fn check_copies(&mut self, check: &mut Check<'_>) {
+        let (State { me, copies, journal, .. }, names) = (check.state, check.servers.names);
+        let (me, stored) = (*me, &journal.stored);
+        let checked = std::mem::replace(&mut *self.servers[me.index()].stored, stored.len());
+        let changed = stored.range(checked, stored.len());
+        for (key, copy) in changed.filter_map(|key| copies.get_key_value(key)) {
             if copy.values.len() > 1 {
                 check.verdicts.report(Property::SiblingsSeen, &[me], || {
                     format!("{} values", copy.values.len())

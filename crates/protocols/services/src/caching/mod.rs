@@ -63,7 +63,7 @@ use interleave_sim::Demand;
 use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
-use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::info::{Info, Knob, ParamValue, Params};
 use interleave_sim::load::{Arrival, Fate};
 use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use interleave_sim::rng::Rng;
@@ -136,6 +136,11 @@ impl Protocol for Caching {
     ];
     const EXCEPTIONS: Exceptions = Exceptions::NONE
         .caution(caution)
+        .overload(
+            Note::Stored.id(),
+            "The cache has lost its copies, and answers that come after the `timeout` do not refill it",
+            |params| (Param::WORKERS.name, ParamValue::Count((4 * Param::WORKERS.get(params)).min(100))),
+        )
         .beyond_repair("without a `ttl`, nothing removes a copy that a write has missed");
     type State = State;
     type Msg = Msg;

@@ -81,8 +81,8 @@ impl StressTrial {
             return Ok(Some(stall));
         }
         let entry = self.scenario.entry;
-        if collapse::overload(entry, &*session).is_some() {
-            let Some(cured) = self.cured() else { return Ok(Some(stall)) };
+        if let Some((_, cure)) = collapse::overload(entry, &*session) {
+            let Some(cured) = self.cured(cure) else { return Ok(Some(stall)) };
             let because = cured
                 .stall()?
                 .map(|it| format!("{}; with the cure, {}", stall.because, it.because));

@@ -10,7 +10,8 @@ mod timetable;
 
 use super::Stall;
 use interleave_catalog::Entry;
-use interleave_scenario::{Scenario, collapse};
+use interleave_scenario::Scenario;
+use interleave_scenario::collapse::Cure;
 use interleave_sim::info::Params;
 use plan::Plan;
 use timetable::Timetable;
@@ -32,7 +33,7 @@ impl StressTrial {
 
     fn of(plan: Plan) -> Option<StressTrial> {
         let intensity = match capacity::measure(&plan) {
-            Some(capacity) => (capacity * plan.percent / 100).max(1),
+            Some(capacity) => (plan.within_any_region(capacity) * plan.percent / 100).max(1),
             // Without a warning, the trial must show that the cluster cannot even do the least.
             None if !plan.has_warning() => 1,
             None => return None,
@@ -46,9 +47,9 @@ impl StressTrial {
         stall.cut(self.scenario.clone())
     }
 
-    /// Returns the same run with the cure for an overload, unless it has that already.
-    fn cured(&self) -> Option<StressTrial> {
-        let setup = collapse::cured(self.scenario.entry, &self.scenario.setup);
+    /// Returns the same run with a cure for its overload, unless it has that already.
+    fn cured(&self, cure: Cure) -> Option<StressTrial> {
+        let setup = cure.applied(self.scenario.entry, &self.scenario.setup);
         let is_new = setup != self.scenario.setup;
         let scenario = Scenario { setup, ..self.scenario.clone() };
         is_new.then(|| StressTrial { scenario, plan: self.plan.clone(), times: self.times })

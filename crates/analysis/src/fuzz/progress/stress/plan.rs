@@ -23,9 +23,13 @@ const SERVICE_TIME: (Time, Time) = (MILLISECOND, 3 * MILLISECOND);
 const KEYS: (u64, u64) = (10, 2_000);
 /// The least and the most time that a load gets to reach its keys.
 const FILLING: (Time, Time) = (2 * SECOND, 60 * SECOND);
+/// If half of them write, so many requests for each key leave a seventh of the keys unwritten.
+const REQUESTS_PER_KEY: u64 = 4;
 const REGIONS: [&str; 3] = ["Frankfurt", "Virginia", "Oregon"];
 /// The delay between two regions, in milliseconds.
 const DISTANCE: (u64, u64) = (20, 80);
+/// The most that the bandwidth and a server add to that delay.
+const MESSAGE_COST: u64 = 7;
 /// The longest time that a cluster gets to start, before the first request.
 const WARM_UP_MAX: Time = 6 * SECOND;
 /// The time between two commands, for a protocol that takes no load.
@@ -110,10 +114,28 @@ impl Plan {
         !run.warnings_on(run.setup.network).is_empty() || run.entry.limit(&run.setup).is_some()
     }
 
+    /// Lowers a capacity until the engine names no bottleneck for its farthest region. A failover can move
+    /// the work there.
+    pub fn within_any_region(&self, mut rate: u64) -> u64 {
+        let is_limited = |rate| {
+            let run = self.steady(rate, (0, SECOND));
+            run.entry.bottleneck(&run.setup).is_some()
+        };
+        while !self.regions.is_empty() && is_limited(rate) && !is_limited(1) {
+            rate = (rate * 9 / 10).max(1);
+        }
+        rate
+    }
+
     /// How long a load needs to ask for most of its keys. Answers and copies grow until then.
     pub fn filling_time(&self, rate: u64) -> Time {
-        let keys = self.load.and_then(|load| load.keys).unwrap_or(0);
-        ((2 * u64::from(keys)).div_ceil(rate) * SECOND).clamp(FILLING.0, FILLING.1)
+        ((REQUESTS_PER_KEY * self.keys(rate)).div_ceil(rate) * SECOND).max(FILLING.0)
+    }
+
+    /// The keys of the load, as far as a rate reaches them in time.
+    fn keys(&self, rate: u64) -> u64 {
+        let wanted = self.load.and_then(|load| load.keys).map_or(0, u64::from);
+        wanted.min(rate * FILLING.1 / SECOND / REQUESTS_PER_KEY)
     }
 
     /// Returns a run without faults, whose requests begin at `start`.
@@ -155,7 +177,7 @@ impl Plan {
     /// Adds a load for some time, or else the protocol's command at equal gaps.
     pub fn requests(&self, generator: &mut Generator, rate: u64, (from, to): (Time, Time)) {
         if let Some(mut load) = self.load {
-            load.rate = rate as u32;
+            (load.rate, load.keys) = (rate as u32, Some(self.keys(rate) as u32));
             generator.push(from, Action::Load(load));
             generator.push(to, Action::Load(Load::at(0)));
         } else if let Some(fresh) = self.base.entry.fuzzing.fresh_command {
@@ -187,10 +209,11 @@ impl Generator {
             return Vec::new();
         }
         let delay = |ms: u64| Delay::Uniform { lo: ms * MILLISECOND, hi: ms * MILLISECOND };
-        let suits = |delay: &Delay| {
-            base.warnings_on(LinkConditions { delay: *delay, ..base.setup.network }).is_empty()
+        let suits = |ms: &u64| {
+            let network = LinkConditions { delay: delay(ms + MESSAGE_COST), ..base.setup.network };
+            base.warnings_on(network).is_empty()
         };
-        let Some(delay) = (DISTANCE.0..=farthest).rev().map(delay).find(suits) else {
+        let Some(delay) = (DISTANCE.0..=farthest).rev().find(suits).map(delay) else {
             return Vec::new();
         };
 
