@@ -49,6 +49,7 @@ use interleave_catalog::Entry;
 use interleave_catalog::revisions::changes_no_run;
 use interleave_model::types::{NodeNames, SECOND, Time};
 use interleave_sandbox::programs;
+use interleave_sim::Need;
 use interleave_sim::action::{Action, Target};
 use interleave_sim::full_verdict::is_promised;
 use interleave_sim::info::{ParamValue, Params, StagePart};
@@ -238,8 +239,12 @@ impl Scenario {
             Action::Load(load) => load.keys.map(|_| "keys").or(load.skew.map(|_| "skew")),
             _ => None,
         });
-        let setting = setting.filter(|_| self.entry.ignores_keys)?;
-        Some(format!("`{setting}` of the load has no effect: these requests do not use its keys."))
+        let why = match self.entry.unmet_need(Need::KEYS, &self.setup) {
+            Some(need) => format!(" without {need}"),
+            None if self.entry.ignores_keys => ": these requests do not use its keys".to_string(),
+            None => return None,
+        };
+        Some(format!("`{}` of the load has no effect{why}.", setting?))
     }
 
     fn titled(&self, own: &dyn Fn(&Scenario) -> Vec<String>) -> Vec<String> {

@@ -34,3 +34,18 @@ fn an_engine_uses_the_keys_or_says_that_it_does_not() {
     assert_eq!(unseen, ["in_sync_replicas"]);
     assert!(tried > 25, "only {tried} engines take a load");
 }
+
+#[test]
+fn a_setting_that_leaves_the_keys_unused_gets_a_warning() {
+    let warnings = |head: &str| {
+        let text = format!("interleave 1\n{head}\nat 1s load 10/s skew=2\nuntil 3s");
+        parse(&text).scenario.expect("a valid text").warnings()
+    };
+    let without = |need| [format!("`skew` of the load has no effect without {need}.")];
+    assert_eq!(warnings("balancing"), without("`policy=hash`"));
+    assert_eq!(warnings("balancing policy=hash"), [""; 0]);
+    assert_eq!(
+        warnings("sharding traffic=growing"),
+        without("`traffic=spread` or `traffic=queries`")
+    );
+}

@@ -22,6 +22,9 @@ pub struct Need {
 }
 
 impl Need {
+    /// The subject that stands for `keys` and `skew` of a load.
+    pub const KEYS: &'static str = "load keys";
+
     /// The subject needs a choice or a flag to be one of these words.
     pub const fn one_of(
         subject: &'static str,

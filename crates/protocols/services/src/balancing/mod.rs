@@ -175,6 +175,7 @@ impl Protocol for Balancing {
     const NEEDS: &'static [Need] = &[
         Need::one_of(Flaw::CreditReset.id(), Param::POLICY.name, &["weighted"]).or_command("use"),
         Need::one_of(Flaw::HashModN.id(), Param::POLICY.name, &["hash"]).or_command("use"),
+        Need::one_of(Need::KEYS, Param::POLICY.name, &["hash"]).or_command("use"),
     ];
     const EXCEPTIONS: Exceptions = Exceptions::NONE
         .caution(|params, _| unless_roomy(Param::QUEUE.name, Param::QUEUE.get(params)))
