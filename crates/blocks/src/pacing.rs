@@ -4,6 +4,7 @@
 //! limits, a backlog delays the answers, and the repetitions then add to the backlog. None of these limits
 //! applies to a run with only a [`FEW`] requests, such as one that a reader follows.
 
+use interleave_model::types::{MILLISECOND, SECOND, Time};
 use interleave_sim::declare::Unhashed;
 
 /// So many entries or requests are cheap enough to repeat at every timeout.
@@ -17,6 +18,12 @@ const ANSWERS_PER_REPEAT: u64 = 5;
 
 /// After so many timeouts without a word from its client, a request counts as abandoned.
 const TIMEOUTS_MAX: u8 = 64;
+
+/// For so long, a slow answer lets a server wait longer for the others.
+const MEMORY: Time = 500 * MILLISECOND;
+
+/// Backing off ends at this round trip.
+const ASSUMED_MAX: Time = SECOND / 2;
 
 /// A retry budget: beyond the first [`FEW`] requests, a server repeats only a share of what is answered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -63,6 +70,64 @@ impl Timeouts {
     }
 }
 
+/// When a request was last sent, on the monotonic clock.
+#[derive(Clone, Copy, Debug, Default, Hash)]
+pub struct Sent {
+    at: Unhashed<Time>,
+    is_repeated: Unhashed<bool>,
+}
+
+impl Sent {
+    /// For the first attempt.
+    pub fn first(now: Time) -> Sent {
+        Sent { at: Unhashed(now), is_repeated: Unhashed(false) }
+    }
+
+    /// For any later one.
+    pub fn again(now: Time) -> Sent {
+        Sent { at: Unhashed(now), is_repeated: Unhashed(true) }
+    }
+}
+
+/// The slowest recent answer. While answers come late, requests wait in a queue and are not lost.
+///
+/// It matters only under a load, and so is no part of a state's hash.
+#[derive(Clone, Copy, Debug, Default, Hash)]
+pub struct RoundTrips {
+    longest: Unhashed<Time>,
+    seen_at: Unhashed<Time>,
+    /// What stands for it while no answer can be measured.
+    assumed: Unhashed<Time>,
+}
+
+impl RoundTrips {
+    /// Counts an answer, unless it could belong to one of several attempts (Karn's rule).
+    pub fn measure(&mut self, sent: Sent, now: Time) {
+        if *sent.is_repeated {
+            return;
+        }
+        *self.assumed = 0;
+        let time = now.saturating_sub(*sent.at);
+        if time >= self.longest(now) {
+            (*self.longest, *self.seen_at) = (time, now);
+        }
+    }
+
+    /// Doubles the wait up to the next answer that can be measured, because a request is repeated.
+    pub fn back_off(&mut self, sent: Sent, now: Time) {
+        *self.assumed = now.saturating_sub(*sent.at).clamp(*self.assumed, ASSUMED_MAX);
+    }
+
+    /// Returns true if a request is worth repeating.
+    pub fn is_overdue(&self, sent: Sent, now: Time) -> bool {
+        now.saturating_sub(*sent.at) >= 2 * self.longest(now).max(*self.assumed)
+    }
+
+    fn longest(&self, now: Time) -> Time {
+        if now.saturating_sub(*self.seen_at) > MEMORY { 0 } else { *self.longest }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -79,5 +144,23 @@ mod tests {
         assert_eq!([repeats(&mut budget, 500), repeats(&mut budget, 500)], [18, 8]);
         (0..10_000).for_each(|_| budget.earn(500));
         assert_eq!(repeats(&mut budget, 500), 40);
+    }
+
+    #[test]
+    fn a_late_answer_defers_repetitions_for_a_while() {
+        let (mut trips, ms) = (RoundTrips::default(), |count: Time| count * MILLISECOND);
+        let waiting = Sent::first(ms(900));
+        trips.measure(Sent::again(0), ms(1_000));
+        assert!(trips.is_overdue(waiting, ms(1_100)));
+
+        trips.measure(Sent::first(0), ms(1_000));
+        trips.measure(Sent::first(ms(1_000)), ms(1_010));
+        assert!(!trips.is_overdue(waiting, ms(1_100)));
+        assert!(trips.is_overdue(waiting, ms(1_501)));
+
+        trips.back_off(Sent::first(ms(1_600)), ms(2_000));
+        assert!(!trips.is_overdue(Sent::first(ms(2_000)), ms(2_799)));
+        trips.measure(Sent::first(ms(2_790)), ms(2_799));
+        assert!(trips.is_overdue(Sent::first(ms(2_000)), ms(2_799)));
     }
 }

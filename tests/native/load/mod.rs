@@ -1,5 +1,6 @@
 //! Runs under load: their queues, their users, their metrics, and sweeps over them.
 
+mod catching_up;
 mod collapse;
 mod formulas;
 mod keys;

@@ -12,7 +12,7 @@ use interleave_model::view::Value;
 use interleave_sim::protocol::Cx;
 
 /// The most records in the answer to a fetch.
-const FETCH_MAX: u64 = 32;
+pub(super) const FETCH_MAX: u64 = 32;
 
 impl InSyncReplicas {
     pub(super) fn on_produce(

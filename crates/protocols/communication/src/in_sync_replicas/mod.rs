@@ -65,7 +65,7 @@ use self::message::{Metadata, Msg, Timer};
 use super::log_producer;
 use super::log_producer::BUFFER_MAX;
 use info::{Flaw, Note, Param};
-use interleave_blocks::warnings::unless_longer;
+use interleave_blocks::warnings::{unless_longer, unless_passing};
 use interleave_model::spec::{Nothing, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Arrangement, Board, Card, MessageView, NodeView, Panel};
@@ -372,7 +372,11 @@ impl Protocol for InSyncReplicas {
             Acks::All => 2,
         };
         let time = trips * demand.round_trip(it.retry_us);
+        // The answer to a fetch is large, and so takes a little longer than a round trip.
+        let fetching = (demand.rate, demand.round_trip(it.retry_us) * 3 / 2);
+        let limit = format!("a follower gets at most {} records for each fetch", leader::FETCH_MAX);
         log_producer::bottleneck((demand.rate, time))
+            .or_else(|| unless_passing(leader::FETCH_MAX, fetching, &limit))
     }
 
     fn recovery_time(params: &Params) -> Time {

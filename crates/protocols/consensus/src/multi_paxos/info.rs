@@ -15,7 +15,7 @@ pub(super) static INFO: Info = Info {
     title: "Multi-Paxos",
     summary: "Servers agree on one command for each slot of a log, usually with the help of a leader.",
     reference: "Lamport, Paxos Made Simple, ACM SIGACT News 32(4), 2001, §3",
-    revision: 2,
+    revision: 3,
     servers: Count { default: 5, min: 1, max: interleave_blocks::quorum::SERVERS_MAX as u32 },
     clients: Count { default: 1, min: 0, max: 8 },
     params: Param::INFOS,
@@ -48,7 +48,8 @@ interleave_sim::params! {
         },
         /// How many slots the leader may work on at the same time (§3: α).
         WINDOW: Count = "window" { default: 8, bounds: 1..=1024 },
-        /// How many missing slots a server gets in one message.
+        /// How many missing slots a server gets in one message. If it lacks more than 32, it gets
+        /// at least 32.
         BATCH: Count = "batch" { default: 16, bounds: 1..=1024 },
         PHASE_1: Count = PHASE_1,
         PHASE_2: Count = PHASE_2,

@@ -6,7 +6,7 @@ use super::info::Note;
 use super::ledger::{Proposal, Slot};
 use super::state::State;
 use super::{Chosen, Heartbeat, Learn, Msg, MultiPaxos};
-use interleave_blocks::pacing::FEW;
+use interleave_blocks::pacing::{FEW, PIECE};
 use interleave_blocks::sessions::Command;
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::Cx;
@@ -98,7 +98,9 @@ impl MultiPaxos {
         cx: &mut Cx<'_, MultiPaxos>,
     ) {
         let (first, chosen) = (learn.first, state.chosen);
-        let last = chosen.min(first.saturating_add(self.batch - 1));
+        let is_far_behind = chosen >= first.saturating_add(PIECE);
+        let batch = if is_far_behind { self.batch.max(PIECE) } else { self.batch };
+        let last = chosen.min(first.saturating_add(batch - 1));
         let proposals: Rc<[Proposal]> =
             state.learned.range(first, last).flatten().cloned().collect();
         if !proposals.is_empty() {

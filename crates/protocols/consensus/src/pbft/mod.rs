@@ -43,6 +43,7 @@
 //! - If the number n of replicas is not 3f + 1, a quorum is more than (n + f) / 2.
 //! - Backups accept a null request at any time, not only in a new view. It has no effect.
 //! - The timeout doubles only up to a limit. Progress needs delays below that limit.
+//! - A primary that gets many other requests executed has up to eight timeouts for the oldest one.
 //! - A replica keeps its whole state on stable storage, and each step is atomic.
 //! - The optimizations of §5: authenticators, tentative execution and read-only requests.
 //!

@@ -201,7 +201,7 @@ impl Pbft {
         };
         // Only the oldest request stops the timer, so that a primary cannot starve one client.
         if replica.is_active && replica.pending.first().is_some_and(is_done) {
-            replica.timeouts = 0;
+            (replica.timeouts, *replica.reprieves) = (0, 0);
             self.stop_timer(replica, cx);
         }
         replica.pending.retain(|other| !is_done(other));

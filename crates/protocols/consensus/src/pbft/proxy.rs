@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::info::Note;
 use super::{Msg, Pbft, Timer};
-use interleave_blocks::pacing::{Budget, FEW, Timeouts};
+use interleave_blocks::pacing::{Budget, FEW, RoundTrips, Sent, Timeouts};
 use interleave_blocks::sessions::Status;
 use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Service};
 use interleave_model::types::NodeId;
@@ -22,6 +22,7 @@ pub struct Proxy {
     /// The latest call of each client.
     pub(super) calls: BTreeMap<NodeId, Call>,
     pub(super) budget: Budget,
+    pub(super) round_trips: RoundTrips,
     /// The client whose call the card shows.
     pub(super) shown: Unhashed<Option<NodeId>>,
 }
@@ -34,6 +35,7 @@ pub(super) struct Call {
     /// The answer that the client got.
     pub accepted: Option<KeyValueOut>,
     pub timeouts: Timeouts,
+    pub sent: Sent,
 }
 
 impl Proxy {
@@ -43,12 +45,15 @@ impl Proxy {
         self.calls.iter().filter(move |(_, call)| is_open(call)).map(|(client, _)| *client)
     }
 
+    /// The number of those clients, or one more than a [`FEW`].
+    fn open(&self) -> usize {
+        self.waiting().take(FEW as usize + 1).count()
+    }
+
     /// Returns true if it may send a client's request to all replicas. Of many waiting ones, the first
     /// is enough to replace a faulty primary.
     fn may_broadcast(&mut self, client: NodeId) -> bool {
-        self.waiting().nth(FEW as usize).is_none()
-            || self.waiting().next() == Some(client)
-            || self.budget.spend()
+        self.open() <= FEW as usize || self.waiting().next() == Some(client) || self.budget.spend()
     }
 }
 
@@ -78,7 +83,9 @@ impl Pbft {
                 }
                 cx.set_timer_for(Timer::Retry, client.0.into(), self.retry_us);
                 let (replies, timeouts) = Default::default();
-                proxy.calls.insert(client, Call { request, replies, accepted: None, timeouts });
+                let sent = Sent::first(cx.monotonic());
+                let call = Call { request, replies, accepted: None, timeouts, sent };
+                proxy.calls.insert(client, call);
                 *proxy.shown = Some(client);
             }
             Status::Repeated(answer) => cx.reply(client, number, Answer::Done(answer)),
@@ -114,11 +121,11 @@ impl Pbft {
         // A liar could name any view, so only the earliest one is certain.
         proxy.view = proxy.view.max(equal.map(|(view, _)| *view).min().unwrap_or(0));
         call.accepted = Some(answer.clone());
+        proxy.round_trips.measure(call.sent, cx.monotonic());
         cx.report(Note::AnswerAccepted, || {
             [KeyValue::print_out(&answer).into(), (count as u64).into(), client.into()]
         });
-        let open = proxy.waiting().take(FEW as usize + 1).count();
-        proxy.budget.earn(open);
+        proxy.budget.earn(proxy.open());
         cx.cancel_timer_for(Timer::Retry, client.0.into());
         cx.reply(client, number, Answer::Done(answer));
     }
@@ -134,8 +141,10 @@ impl Pbft {
         if call.timeouts.is_abandoned() {
             return;
         }
-        let request = call.request.clone();
-        if proxy.may_broadcast(client) {
+        let (request, sent, now) = (call.request.clone(), call.sent, cx.monotonic());
+        let is_due = proxy.open() <= FEW as usize || proxy.round_trips.is_overdue(sent, now);
+        if is_due && proxy.may_broadcast(client) {
+            proxy.calls.entry(client).and_modify(|call| call.sent = Sent::again(now));
             cx.report(Note::RequestBroadcast, || [client.into()]);
             cx.broadcast(&Msg::Submit(request));
         }

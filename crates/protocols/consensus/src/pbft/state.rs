@@ -10,6 +10,7 @@ use interleave_blocks::sessions::{Command, Machine};
 use interleave_model::spec::KeyValueOp;
 use interleave_model::types::NodeId;
 use interleave_sim::chunks::Chunks;
+use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::Request;
 
 /// The executed requests, from sequence number 1 on. Copies share their common parts.
@@ -49,6 +50,10 @@ pub struct Replica {
     pub(super) new_view: Option<Rc<NewView>>,
     /// True while the view timer runs.
     pub(super) is_timing: bool,
+    /// How many numbers it had executed when that timer was set.
+    pub(super) timed_from: Unhashed<u64>,
+    /// How often it has given a busy primary more time for its oldest request.
+    pub(super) reprieves: Unhashed<u32>,
     /// How often the timer has fired since a request was last executed in an active view.
     pub(super) timeouts: u32,
     /// The last checkpoint that each other replica has reported, unless that is 0.
@@ -178,6 +183,8 @@ impl Replica {
             changes: BTreeMap::new(),
             new_view: None,
             is_timing: false,
+            timed_from: Unhashed(0),
+            reprieves: Unhashed(0),
             timeouts: 0,
             checkpoints: BTreeMap::new(),
             stable: 0,

@@ -5,12 +5,15 @@ use std::rc::Rc;
 use super::info::Note;
 use super::state::{NewView, Proposal, Replica, ViewChange};
 use super::{Msg, Pbft, Timer, lies};
+use interleave_blocks::pacing::FEW;
 use interleave_blocks::sessions::Command;
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::Cx;
 
 /// How often the timeout doubles while views fail.
 pub(super) const DOUBLINGS_MAX: u32 = 3;
+/// How many more timeouts a busy primary gets.
+const REPRIEVES_MAX: u32 = 7;
 
 impl Pbft {
     /// Starts the view timer if a backup waits for a request, or if a quorum waits for a view
@@ -26,6 +29,7 @@ impl Pbft {
         if waits && !std::mem::replace(&mut replica.is_timing, true) {
             let timeout = self.timeout_us << replica.timeouts.saturating_sub(1).min(DOUBLINGS_MAX);
             cx.set_timer(Timer::View, timeout, timeout);
+            *replica.timed_from = replica.log.len();
         }
     }
 
@@ -35,6 +39,9 @@ impl Pbft {
     }
 
     pub(super) fn on_view_timeout(&self, replica: &mut Replica, cx: &mut Cx<'_, Pbft>) {
+        if self.reprieve(replica, cx) {
+            return self.watch(replica, cx);
+        }
         let view = replica.view + 1;
         replica.timeouts = replica.timeouts.saturating_add(1);
         cx.report(Note::PrimarySuspected, || [self.primary(view - 1).into(), view.into()]);
@@ -42,10 +49,25 @@ impl Pbft {
         self.watch(replica, cx);
     }
 
+    /// Reminds a primary that works off a backlog of the oldest request, and returns true. Replacing it
+    /// would only add to the backlog. One that starves a client is replaced all the same, but later.
+    fn reprieve(&self, replica: &mut Replica, cx: &mut Cx<'_, Pbft>) -> bool {
+        let is_busy = replica.is_active && replica.log.len() > *replica.timed_from + FEW;
+        let oldest = replica.pending.first().cloned();
+        let Some(oldest) = oldest.filter(|_| is_busy && *replica.reprieves < REPRIEVES_MAX) else {
+            return false;
+        };
+        *replica.reprieves += 1;
+        replica.is_timing = false;
+        self.send(replica, self.primary(replica.view), Msg::Submit(oldest), cx);
+        true
+    }
+
     /// Leaves the present view, and tells all replicas what may have been committed in it.
     fn ask_for_view(&self, replica: &mut Replica, view: u64, cx: &mut Cx<'_, Pbft>) {
         (replica.view, replica.is_active) = (view, false);
         self.stop_timer(replica, cx);
+        *replica.reprieves = 0;
         let change = replica.view_change(view);
         self.multicast(replica, &Msg::ViewChange(change.clone()), cx);
         replica.changes.insert(replica.me, change);

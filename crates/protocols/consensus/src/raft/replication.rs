@@ -5,10 +5,13 @@ use super::notes::Note;
 use super::snapshot::GRACE;
 use super::state::{Denial, Peer, Role, State};
 use super::{AppendEntries, AppendEntriesReply, AppendOutcome, Msg, Raft, Timer};
-use interleave_blocks::pacing::FEW;
+use interleave_blocks::pacing::{FEW, PIECE};
 use interleave_blocks::quorum::bit;
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::Cx;
+
+/// The entries of a backlog that can be on their way to a follower.
+const WINDOW: u64 = 2 * PIECE;
 
 impl Raft {
     /// Leaders: sends a heartbeat.
@@ -48,7 +51,7 @@ impl Raft {
     pub(super) fn replicate(&self, state: &mut State, recipients: u64, cx: &mut Cx<'_, Raft>) {
         let mut slice = None;
         for to in cx.others().filter(|&to| recipients & bit(to) != 0) {
-            if !state.peers[to.index()].probing {
+            if !state.peers[to.index()].probing && has_room(state, to) {
                 self.send_append_entries(state, to, &mut slice, cx);
             }
         }
@@ -65,11 +68,11 @@ impl Raft {
         if state.peers[to.index()].next_index <= state.log.snapshot_index() {
             return self.send_snapshot(state, to, 0, cx);
         }
-        let (log, round) = (&state.log, self.round(state, cx));
+        let (log, round, has_room) = (&state.log, self.round(state, cx), has_room(state, to));
         let peer = &mut state.peers[to.index()];
         let next_index = peer.next_index;
         let entries = match slice {
-            _ if next_index > log.last_index() => None,
+            _ if next_index > log.last_index() || !has_room => None,
             Some((first, entries)) if *first == next_index => entries.clone(),
             _ => slice.insert((next_index, log.slice(next_index, self.batch))).1.clone(),
         };
@@ -302,6 +305,8 @@ impl Raft {
         }
         if peer.probing && match_index + 1 >= peer.next_index {
             peer.probing = false;
+            let last = state.log.last_index();
+            peer.backlog_end = if last > match_index + WINDOW { last } else { 0 };
             cx.report(Note::FollowerMatched, || [from.into(), match_index.into()]);
         }
         peer.next_index = peer.next_index.max(peer.match_index + 1);
@@ -312,7 +317,8 @@ impl Raft {
         }
         let last_known = peer.next_index - 1;
         let commit_due = state.commit_index > peer.sent_commit && peer.sent_commit < last_known;
-        if !peer.probing && (peer.next_index <= state.log.last_index() || commit_due) {
+        let has_news = peer.next_index <= state.log.last_index() || commit_due;
+        if !peer.probing && has_news && has_room(state, from) {
             self.send_append_entries(state, from, &mut None, cx);
         }
     }
@@ -394,4 +400,12 @@ impl Raft {
         self.continue_change(state, cx);
         true
     }
+}
+
+/// Returns false while a follower that catches up has a whole window on its way. Each new entry widens
+/// that window, so the follower gains on the leader however far away it is.
+fn has_room(state: &State, to: NodeId) -> bool {
+    let Peer { next_index, match_index, backlog_end, probing, .. } = state.peers[to.index()];
+    let newer = state.log.last_index().saturating_sub(backlog_end);
+    probing || match_index >= backlog_end || next_index <= match_index + WINDOW + newer
 }

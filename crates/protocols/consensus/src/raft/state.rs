@@ -153,6 +153,8 @@ pub struct Peer {
     pub sent_rows: u64,
     /// While it catches up from such a snapshot: for how many more silent heartbeats the leader keeps its log.
     pub grace: u8,
+    /// The leader's last index when it found this server far behind, or else 0.
+    pub backlog_end: Index,
 }
 
 /// A refusal below `match_index` is usually just late. If it is still all that a follower says after a
@@ -180,6 +182,7 @@ impl Peer {
             denial,
             sent_rows: 0,
             grace: 0,
+            backlog_end: 0,
         }
     }
 }

@@ -18,7 +18,7 @@ pub(super) static INFO: Info = Info {
     title: "Split brain",
     summary: "Two servers store the same files. Which one may continue if they cannot reach each other?",
     reference: "Pacemaker Explained, Fencing; Lamport, Malkhi, Zhou, Vertical Paxos, PODC 2009",
-    revision: 3,
+    revision: 4,
     servers: Count { default: 3, min: 3, max: 3 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,

@@ -27,11 +27,6 @@ impl Log {
         self.len
     }
 
-    /// The number of series. It takes no more to describe the whole log.
-    pub fn series(&self) -> usize {
-        self.series.len()
-    }
-
     /// The write at a place.
     pub fn get(&self, place: u64) -> Option<Write> {
         let after = self.series.partition_point(|(first, _)| *first <= place);

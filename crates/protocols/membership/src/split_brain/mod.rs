@@ -26,7 +26,7 @@
 //!
 //! ## What is left out
 //! Clients: the active server writes by itself. Writes have no contents, so a copy describes the whole
-//! history with a row for each series of them. DRBD sends blocks, and keeps a map of those that differ.
+//! history and is as large as one write. DRBD sends blocks, and keeps a map of those that differ.
 //! A server whose power was cut stays off until it is restarted.
 //!
 //! ## Reference
@@ -244,10 +244,7 @@ impl Protocol for SplitBrain {
     }
 
     fn size(msg: &Msg) -> u64 {
-        size_with(match msg {
-            Msg::Copy(copy) => copy.log.series(),
-            _ => 0,
-        })
+        size_with(usize::from(matches!(msg, Msg::Copy(_))))
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {

@@ -100,7 +100,7 @@ use std::rc::Rc;
 
 use disks::{Disk, Disks};
 use first_keys::FirstKeys;
-use info::{Flaw, Param};
+use info::{Flaw, Note, Param};
 use keys::{Entry, Keys, Version};
 use membership::{Layout, Membership, members};
 use properties::Past;
@@ -119,7 +119,7 @@ use interleave_sim::Exceptions;
 use interleave_sim::Need;
 use interleave_sim::action::Action;
 use interleave_sim::command::Command;
-use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::info::{Info, Knob, ParamValue, Params};
 use interleave_sim::load::size_with;
 use interleave_sim::protocol::{Cx, Dashboard, Protocol, Request, Servers, TimerTag};
 use interleave_sim::recovery::PROMPT;
@@ -253,7 +253,13 @@ impl Protocol for ConsistentHashing {
         Need::one_of(Flaw::TokensCollide.id(), Param::PLACEMENT.name, &["ring"]),
         Need::one_of(Param::TOKENS.name, Param::PLACEMENT.name, &["ring", "bounded"]),
     ];
-    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
+    const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution).overload(
+        Note::GivenUp.id(),
+        "A server was given up, and moving its keys adds to the load",
+        |params| {
+            (Param::MISSED.name, ParamValue::Count((10 * Param::MISSED.get(params)).min(1_000)))
+        },
+    );
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -291,8 +297,20 @@ impl Protocol for ConsistentHashing {
         let held = self.start().held[me.index()].iter().map(|place| &all[*place]);
         let keys = Keys::with_entry(held, &Entry { version: Version::FIRST, ..Entry::default() });
         let intent = Intent { member: layout.membership.has(me.0), weight: 1 };
-        let (disk, pending, budget, outboxes, peers, journal) = Default::default();
-        State { me, disk, layout, keys, intent, pending, budget, outboxes, peers, journal }
+        let (disk, pending, budget, round_trips, outboxes, peers, journal) = Default::default();
+        State {
+            me,
+            disk,
+            layout,
+            keys,
+            intent,
+            pending,
+            budget,
+            round_trips,
+            outboxes,
+            peers,
+            journal,
+        }
     }
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
@@ -310,9 +328,21 @@ impl Protocol for ConsistentHashing {
     /// The membership, the keys and the server's intent are on stable storage.
     fn on_crash(&self, old: &State, me: NodeId) -> State {
         let (layout, keys, intent) = (old.layout.clone(), old.keys.clone(), old.intent);
-        let (pending, budget, outboxes, peers) = Default::default();
+        let (pending, budget, round_trips, outboxes, peers) = Default::default();
         let (disk, journal) = (old.disk, old.journal.clone());
-        State { me, disk, layout, keys, intent, pending, budget, outboxes, peers, journal }
+        State {
+            me,
+            disk,
+            layout,
+            keys,
+            intent,
+            pending,
+            budget,
+            round_trips,
+            outboxes,
+            peers,
+            journal,
+        }
     }
 
     /// The operator gives a new disk the server's intent, and the first servers as membership 0.

@@ -5,6 +5,7 @@ use super::info::Note;
 use super::keys::Key;
 use super::state::{Msg, Pending, State};
 use super::{ConsistentHashing, Cx, Request};
+use interleave_blocks::pacing::{FEW, Sent};
 use interleave_blocks::quorum::{bit, nodes};
 use interleave_model::spec::{KeyValue, KeyValueOp, Service};
 use interleave_model::types::NodeId;
@@ -58,7 +59,8 @@ impl ConsistentHashing {
             cx.report(Note::Copied, || [key.name.clone().into(), Value::Nodes(nodes(missing))]);
         }
         state.pending.retain(|pending| pending.request.client != client);
-        let pending = Pending { request, key, version, answer, missing, waited: false };
+        let sent = Sent::first(cx.monotonic());
+        let pending = Pending { request, key, version, answer, missing, waited: false, sent };
         replicate(state, &pending, cx);
         state.pending.push(pending);
         answer_all(state, cx);
@@ -95,14 +97,18 @@ impl ConsistentHashing {
 
     /// Sends again what was not answered since the timer last went off, as far as the budget allows.
     pub(super) fn replicate_again(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        let mut budget = state.budget;
-        for (ahead, pending) in state.pending.iter().enumerate() {
-            if pending.waited && budget.allows(ahead) {
+        let (mut all, now) = (std::mem::take(&mut state.pending), cx.monotonic());
+        let is_light = all.len() as u64 <= FEW;
+        for (ahead, pending) in all.iter_mut().enumerate() {
+            if std::mem::replace(&mut pending.waited, true)
+                && (is_light || state.round_trips.is_overdue(pending.sent, now))
+                && state.budget.allows(ahead)
+            {
+                pending.sent = Sent::again(now);
                 replicate(state, pending, cx);
             }
         }
-        state.budget = budget;
-        state.pending.iter_mut().for_each(|pending| pending.waited = true);
+        state.pending = all;
     }
 }
 
@@ -124,6 +130,7 @@ fn answer_all(state: &mut State, cx: &mut Cx<'_, ConsistentHashing>) {
     let open = state.pending.len();
     for pending in state.pending.extract_if(.., |pending| ready(pending)) {
         state.budget.earn(open);
+        state.round_trips.measure(pending.sent, cx.monotonic());
         cx.report(Note::Acknowledged, || [pending.key.name.clone().into()]);
         state.journal.acknowledged.push((pending.key, pending.version));
         cx.reply(pending.request.client, pending.request.number, Answer::Done(pending.answer));

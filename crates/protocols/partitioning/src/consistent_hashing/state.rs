@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::disks::Disk;
 use super::keys::{Entry, Key, Keys, Version};
 use super::membership::{Layout, Membership};
-use interleave_blocks::pacing::Budget;
+use interleave_blocks::pacing::{Budget, RoundTrips, Sent};
 use interleave_model::spec::{KeyValueOp, KeyValueOut};
 use interleave_model::types::{NodeId, Time};
 use interleave_sim::chunks::Chunks;
@@ -30,6 +30,8 @@ pub struct State {
     pub pending: Vec<Pending>,
     /// Volatile: how many of them it may repeat.
     pub budget: Budget,
+    /// Volatile: how long they take.
+    pub round_trips: RoundTrips,
     /// Keys that it has to hand over.
     pub outboxes: Vec<Outbox>,
     /// What the manager knows of the other servers. Only the manager has entries.
@@ -64,6 +66,8 @@ pub struct Pending {
     pub missing: u64,
     /// Whether it was already waiting when the timer last went off.
     pub waited: bool,
+    /// When its entry was last sent.
+    pub sent: Sent,
 }
 
 /// Keys that this server hands over to another one.

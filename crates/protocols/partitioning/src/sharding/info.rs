@@ -30,7 +30,7 @@ pub const INFO: Info = Info {
     title: "Sharded store",
     summary: "Keys are spread over shards by range, hash or directory, and move while clients use them.",
     reference: "Bigtable (Chang et al. 2006), §5; Redis cluster specification; Kleppmann 2017, ch. 6",
-    revision: 3,
+    revision: 4,
     servers: Count { default: 5, min: 4, max: 18 },
     clients: Count { default: 1, min: 0, max: 16 },
     params: Param::INFOS,

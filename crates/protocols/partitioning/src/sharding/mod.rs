@@ -160,8 +160,8 @@ impl Sharding {
 
 impl Router {
     fn new(map: Option<Map>) -> Router {
-        let (budget, costs) = Default::default();
-        Router { map, pending: BTreeMap::new(), answered: None, budget, costs }
+        let (budget, round_trips, costs) = Default::default();
+        Router { map, pending: BTreeMap::new(), answered: None, budget, round_trips, costs }
     }
 }
 
@@ -178,6 +178,7 @@ impl Protocol for Sharding {
     const NEEDS: &'static [Need] = &[
         Need::one_of(Flaw::IndexWithoutVersions.id(), Param::GLOBAL_INDEX.name, &["global"]),
         Need::load(Param::TRAFFIC.name),
+        Need::one_of(Need::KEYS, Param::TRAFFIC.name, &["spread", "queries"]),
     ];
     const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
     type State = State;

@@ -8,7 +8,7 @@ use super::map::{Map, Place, Scheme, Span, Spans};
 use super::messages::{Msg, Ticket, Timer};
 use super::state::{Cost, Pending, Router};
 use super::{Cx, DIRECTORY, Sharding};
-use interleave_blocks::pacing::{FEW, Timeouts};
+use interleave_blocks::pacing::{FEW, Sent, Timeouts};
 use interleave_blocks::phrases::counted;
 use interleave_blocks::quorum::bit;
 use interleave_model::spec::{
@@ -57,6 +57,7 @@ impl Sharding {
             unread: Spans::of(unread),
             found: Vec::new(),
             timeouts: Timeouts::default(),
+            sent: Sent::first(cx.monotonic()),
             cost: Unhashed(Cost { began_at: cx.true_time(), ..Cost::default() }),
         };
         router.pending.insert(client, pending);
@@ -67,10 +68,14 @@ impl Sharding {
     pub(super) fn on_request_timeout(&self, router: &mut Router, client: NodeId, cx: &mut Cx<'_>) {
         let ahead = router.pending.range(..client).take(FEW as usize).count();
         let Some(pending) = router.pending.get_mut(&client) else { return };
+        let (round_trips, now) = (&mut router.round_trips[kind(&pending.op)], cx.monotonic());
+        let is_due = !cx.names().is_user(client) || round_trips.is_overdue(pending.sent, now);
         pending.timeouts.add();
         if pending.timeouts.is_abandoned() {
             router.pending.remove(&client);
-        } else if router.budget.allows(ahead) {
+        } else if is_due && router.budget.allows(ahead) {
+            round_trips.back_off(pending.sent, now);
+            pending.sent = Sent::again(now);
             self.route(router, client, cx);
         } else {
             cx.set_timer_for(Timer::Request, client.0.into(), self.retry_us);
@@ -200,7 +205,8 @@ impl Router {
 
     fn finish(&mut self, ticket: Ticket, out: RecordsOut, cx: &mut Cx<'_>) {
         self.budget.earn(self.pending.len());
-        let Some(Pending { op, cost, .. }) = self.close(ticket, cx) else { return };
+        let Some(Pending { op, cost, sent, .. }) = self.close(ticket, cx) else { return };
+        self.round_trips[kind(&op)].measure(sent, cx.monotonic());
         cx.reply(ticket.client, ticket.number, Answer::Done(out));
 
         self.costs.last_shards = cost.shards.count_ones();
@@ -214,6 +220,11 @@ impl Router {
         total.time += cx.true_time().saturating_sub(cost.began_at);
         self.costs.wrote_last = matches!(op, RecordsOp::Key(_));
     }
+}
+
+/// The place of an operation in [`Router::round_trips`].
+fn kind(op: &RecordsOp) -> usize {
+    usize::from(matches!(op, RecordsOp::Query(_)))
 }
 
 impl Pending {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use super::map::{Map, Place, Span, Spans};
 use super::messages::{Batch, Move, Receipt, Row, Ticket};
 use super::table::Table;
-use interleave_blocks::pacing::{Budget, Timeouts};
+use interleave_blocks::pacing::{Budget, RoundTrips, Sent, Timeouts};
 use interleave_model::spec::{Listing, Query, RecordsOp};
 use interleave_model::types::{NodeId, Time};
 use interleave_sim::declare::Unhashed;
@@ -31,6 +31,8 @@ pub struct Router {
     /// The latest query that it answered, for the properties.
     pub answered: Option<(Ticket, Query, Listing)>,
     pub budget: Budget,
+    /// How long the requests for a key take, and how long the queries.
+    pub round_trips: [RoundTrips; 2],
     pub costs: Unhashed<Costs>,
 }
 
@@ -47,6 +49,7 @@ pub struct Pending {
     /// What it has found so far.
     pub found: Vec<(Rc<str>, Rc<str>)>,
     pub timeouts: Timeouts,
+    pub sent: Sent,
     pub cost: Unhashed<Cost>,
 }
 
