@@ -161,7 +161,8 @@ fn keeps_goals(text: &str, length: impl Fn(Time) -> Time) -> bool {
     scenario.expects.iter().all(|it| holds(&it.what)) && queues_keep_up(&*run)
 }
 
-/// Returns true if no broker holds or has given up 1 % of its messages, beyond a few.
+/// Returns true if no broker holds or has given up 1 % of its messages, and no replica has yet to apply
+/// 1 % of its writes, beyond a few.
 fn queues_keep_up(run: &dyn Session) -> bool {
     run.names().servers().map(|node| run.node(node)).all(|node| {
         let count = |name| match node.view.field(name).map(|it| &it.value) {
@@ -169,6 +170,7 @@ fn queues_keep_up(run: &dyn Session) -> bool {
             _ => 0,
         };
         let behind = count("messages") + count("dead_letters") - count("dead_by_chance");
-        !node.up || behind <= 20 + count("handled") / 100
+        let applies = count("unapplied") <= 100 + count("writes") / 100;
+        !node.up || applies && behind <= 20 + count("handled") / 100
     })
 }

@@ -31,13 +31,15 @@ pub struct Station<J> {
     waiting: VecDeque<(J, Time, ArrivedAt)>,
     running: BTreeMap<u64, (J, ArrivedAt)>,
     started: u64,
+    /// See [`Station::count_own`].
+    own_waiting: Unhashed<u32>,
 }
 
 impl<J> Station<J> {
     /// Creates an idle station. The timer `done` marks the end of a job.
     pub fn new(size: Size, done: impl Into<TimerTag>) -> Station<J> {
         let (waiting, running) = (VecDeque::new(), BTreeMap::new());
-        Station { size, done: done.into(), waiting, running, started: 0 }
+        Station { size, done: done.into(), waiting, running, started: 0, own_waiting: Unhashed(0) }
     }
 
     /// Takes a job with its service time. Returns it if the queue is full.
@@ -55,6 +57,14 @@ impl<J> Station<J> {
     pub fn offer_own<P: Protocol>(&mut self, job: J, time: Time, cx: &mut Cx<'_, P>) {
         self.waiting.push_front((job, time, Unhashed(cx.true_time())));
         self.start_next(cx);
+    }
+
+    /// Tells the metrics how much such work waits that has not been offered yet.
+    #[doc(hidden)]
+    pub fn count_own<P: Protocol>(&mut self, waiting: u32, cx: &mut Cx<'_, P>) {
+        if std::mem::replace(&mut *self.own_waiting, waiting) != waiting {
+            self.count_jobs(cx);
+        }
     }
 
     /// Like [`Station::finish`] for such work, which does not count in the latency of the server.
@@ -113,7 +123,11 @@ impl<J> Station<J> {
             self.running.insert(self.started, (job, arrived_at));
             cx.work(self.done, self.started, time);
         }
-        let (waiting, running) = (self.waiting.len() as u32, self.running.len() as u32);
-        cx.count_jobs(Jobs::new(waiting, running, self.size.workers));
+        self.count_jobs(cx);
+    }
+
+    fn count_jobs<P: Protocol>(&self, cx: &mut Cx<'_, P>) {
+        let waiting = self.waiting.len() as u32 + *self.own_waiting;
+        cx.count_jobs(Jobs::new(waiting, self.running.len() as u32, self.size.workers));
     }
 }

@@ -119,3 +119,15 @@ fn the_rate_of_two_regions_is_sustained() {
     assert!(rate(holds) > 600.0, "{holds}");
     assert!((101..104).all(|seed| passes(text(&holds["text"]), seed, "120s")), "{holds}");
 }
+
+/// The primary could take 1,000 writes a second, but its replica applies at most 50.
+#[test]
+fn a_replica_that_falls_behind_limits_the_rate() {
+    let found = found(&format!(
+        "request write\ndatabase Db replicas=1 connections=10 time=10ms apply=20ms
+call Users > Db\n{ERRORS}"
+    ));
+    assert!((43.0..=50.0).contains(&rate(&found["holds"])), "{found}");
+    assert_eq!(broken(&found["breaks"]["goals"]), ["no backlog keeps growing"]);
+    assert!(text(&found["cause"]["words"]).starts_with("Db-2 (replica) falls behind"), "{found}");
+}

@@ -55,6 +55,11 @@ pub fn design_lines(entry: &'static Entry, seed: u64, is_calm: bool) -> String {
     Generator::new(entry, seed).design_text(if is_calm { Range::Calm } else { Range::Usual })
 }
 
+/// Returns true if the settings of a design can fail a single request.
+pub fn may_fail(entry: &Entry, design: Setup) -> bool {
+    entry.start(design, Watch::RAW).is_ok_and(|run| run.is_beyond_repair())
+}
+
 impl Generator {
     /// Draws a design, or leaves that to the protocol's story. Returns the parameters with its nodes.
     pub fn design(&mut self, params: Params, range: Range) -> Params {
@@ -68,10 +73,7 @@ impl Generator {
     pub fn random_design(&mut self, params: Params, range: Range) -> Params {
         loop {
             let setup = setup_of(self.entry, &self.design_text(range));
-            let may_fail = || {
-                self.entry.start(setup.clone(), Watch::RAW).is_ok_and(|it| it.is_beyond_repair())
-            };
-            if range != Range::Calm || !may_fail() {
+            if range != Range::Calm || !may_fail(self.entry, setup.clone()) {
                 return self.adopt_design(params, setup);
             }
         }

@@ -150,6 +150,9 @@ impl<'a> Usage<'a> {
         if let Some(queue) = backed_up.or_else(giving_up) {
             return self.behind(design, queue);
         }
+        if let Some(cause) = self.lagging(design) {
+            return cause;
+        }
         let awaited = design.awaited_by(0);
         let busiest = self.busiest_of(design, &awaited).or(backlog);
         let last = busiest.map(|part| self.follow(design, part));
@@ -161,6 +164,19 @@ impl<'a> Usage<'a> {
             (_, Some(part)) if busy >= CROWDED || is_refusing => self.saturated(design, part),
             _ => self.nothing(other_reasons(design, &awaited, &self.trial.scenario.setup)),
         }
+    }
+
+    /// Names a replica that has free connections, and yet falls further and further behind.
+    fn lagging(&self, design: &Blueprint) -> Option<Cause> {
+        let (node, length) = self.trial.backlog()?;
+        let part = design.parts.iter().find(|part| part.nodes.contains(&node))?;
+        let Details::Database(rules) = part.details else { return None };
+        let unapplied = hidden::count(&*self.trial.run, node, "unapplied");
+        (2 * unapplied > length.into() && self.top(part).busy < SATURATED).then(|| {
+            let (name, time) = (self.name(node), show_time(rules.apply));
+            let words = format!("{name} falls behind: it applies one write at a time, in {time}.");
+            cause("hot_node", Some(&part.name), words)
+        })
     }
 
     /// The cause of a queue's backlog, or of its dead letters.

@@ -242,20 +242,16 @@ impl Goal {
             return false;
         };
         let count = |metric| meter.total(metric).unwrap_or(0);
+        if let Some(ppm) = metric.quantile() {
+            // The slow answers that the whole run may have, as a share of the answers so far.
+            let slow = requests * (WHOLE - u64::from(ppm));
+            let slow = slow.div_ceil(count(Metric::Answered).max(1));
+            let quantile = (slow < WHOLE).then(|| Metric::of_quantile((WHOLE - slow) as u32));
+            return quantile
+                .and_then(|it| meter.total(it))
+                .is_some_and(|it| !op.compare(it, value));
+        }
         match metric {
-            Metric::Percentile(percent) => {
-                // The slow answers that the whole run may have, in per cent of the answers so far.
-                let slow = requests * u64::from(100 - percent);
-                let slow = slow.div_ceil(count(Metric::Answered).max(1));
-                let percentile = (slow < 100).then(|| Metric::Percentile(100 - slow as u8));
-                percentile.and_then(|it| meter.total(it)).is_some_and(|it| !op.compare(it, value))
-            }
-            Metric::Quantile(ppm) => {
-                let slow = requests * (WHOLE - u64::from(ppm));
-                let slow = slow.div_ceil(count(Metric::Answered).max(1));
-                let quantile = (slow < WHOLE).then(|| Metric::of_quantile((WHOLE - slow) as u32));
-                quantile.and_then(|it| meter.total(it)).is_some_and(|it| !op.compare(it, value))
-            }
             Metric::Mean => count(metric) * count(Metric::Answered) / requests > value,
             Metric::Answered => count(Metric::Errors) * WHOLE > (WHOLE - value) * requests,
             _ => count(metric) * WHOLE > value * requests,

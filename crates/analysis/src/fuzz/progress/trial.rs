@@ -1,6 +1,6 @@
 //! The settings, requests and faults of a trial.
 
-use crate::fuzz::designs::Range;
+use crate::fuzz::designs::{self, Range};
 use crate::fuzz::generator::{Generator, names};
 use interleave_catalog::Entry;
 use interleave_model::sort::SortShort;
@@ -170,7 +170,11 @@ impl Generator {
             delay: Delay::Uniform { lo, hi },
             ..LinkConditions::default()
         };
-        let suits = |ms: &Time| works(self.entry, params, idle(), up_to(0, ms * MILLISECOND));
+        let suits = |ms: &Time| {
+            let network = up_to(0, ms * MILLISECOND);
+            works(self.entry, params, idle(), network)
+                && !(self.entry.is_composed() && self.may_fail_when_idle(params, network))
+        };
         let limit = (1..=DELAY_MAX / MILLISECOND).rev().find(suits)?;
 
         let usual = LinkConditions::default();
@@ -193,6 +197,13 @@ impl Generator {
             false => network,
         };
         Some((network, slowest))
+    }
+
+    /// Returns true if it has a design that is too impatient for a network.
+    fn may_fail_when_idle(&mut self, params: &Params, network: LinkConditions) -> bool {
+        let design = self.finish(params.clone(), (network, self.entry.client_rules()), 0).setup;
+        self.adopt(design.clone());
+        designs::may_fail(self.entry, design)
     }
 
     /// Delays the messages to up to half of the servers: all, or those of one kind.

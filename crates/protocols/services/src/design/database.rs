@@ -196,16 +196,25 @@ impl Database {
             return;
         }
         if self.is_blank || (self.store.epoch, self.replay.end(&self.store)) < (epoch, position) {
-            return env.cx.send(from, Msg::Behind { round });
+            let own = if self.is_blank { (0, 0) } else { (self.store.epoch, self.store.position) };
+            return env.cx.send(from, Msg::Behind { epoch: own.0, position: own.1, round });
         }
         self.tell_position(from, env);
     }
 
-    /// Sends a snapshot to a replica, unless it has had no chance to get the last one.
-    pub fn on_behind<P: Engine>(&mut self, from: NodeId, round: u64, env: &mut Env<'_, '_, P>) {
+    /// Sends a replica what it lacks after a place in its history, unless it has had no chance to get
+    /// the last snapshot.
+    pub fn on_behind<P: Engine>(
+        &mut self,
+        from: NodeId,
+        place: (u64, u64),
+        round: u64,
+        env: &mut Env<'_, '_, P>,
+    ) {
         if let Some(progress) = self.replicas.get_mut(&from).filter(|it| it.round == round) {
             progress.round += 1;
-            env.cx.send(from, Msg::Snapshot(Rc::new(self.store.clone())));
+            let (store, rows) = (Rc::new(self.store.clone()), self.store.rows_after(place));
+            env.cx.send(from, Msg::Snapshot { store, rows });
         }
     }
 
@@ -285,7 +294,7 @@ impl Database {
             self.meet_replicas(env);
             // No other node has the new epoch, so there is no need to ask.
             for replica in Vec::from_iter(self.replicas.keys().copied()) {
-                self.on_behind(replica, 0, env);
+                self.on_behind(replica, (0, 0), 0, env);
             }
             env.cx.set_timer(Timer::Repair, REPAIR_PERIOD, REPAIR_PERIOD);
         }
@@ -337,6 +346,7 @@ impl Database {
         if !self.replay.is_empty() && !std::mem::replace(&mut self.is_applying, true) {
             jobs.station.offer_own(REPLAY, self.rules.apply, env.cx);
         }
+        jobs.station.count_own(self.unapplied().saturating_sub(1) as u32, env.cx);
     }
 
     fn tell_position<P: Engine>(&self, primary: NodeId, env: &mut Env<'_, '_, P>) {

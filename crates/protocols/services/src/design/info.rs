@@ -16,7 +16,7 @@ pub const INFO: &Info = &Info {
     title: "Your own design",
     summary: "Compose balancers, services, caches, databases and queues, put them under load, and find where they break.",
     reference: "Beyer et al., Site Reliability Engineering, 2016; Nygard, Release It!, 2007",
-    revision: 3,
+    revision: 4,
     servers: Count { default: 1, min: 1, max: NODES_MAX },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[],

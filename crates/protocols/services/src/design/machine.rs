@@ -122,7 +122,7 @@ impl Machine {
             (Msg::Replicate(batch), Own::Database(database)) => {
                 database.on_replicate(from, batch, jobs, env)
             }
-            (Msg::Snapshot(store), Own::Database(database)) => {
+            (Msg::Snapshot { store, .. }, Own::Database(database)) => {
                 database.on_snapshot(from, &store, jobs, env)
             }
             (Msg::Replicated { epoch, position }, Own::Database(database)) => {
@@ -131,8 +131,8 @@ impl Machine {
             (Msg::Compare { epoch, position, round }, Own::Database(database)) => {
                 database.on_compare(from, (epoch, position), round, env)
             }
-            (Msg::Behind { round }, Own::Database(database)) => {
-                database.on_behind(from, round, env)
+            (Msg::Behind { epoch, position, round }, Own::Database(database)) => {
+                database.on_behind(from, (epoch, position), round, env)
             }
             (Msg::Orders(_), Own::Database(database)) => database.on_orders(jobs, env),
             (Msg::Orders(_), Own::Service(replica)) => replica.on_orders(env),

@@ -26,8 +26,9 @@ interleave_sim::messages! {
         Alive as reply,
         /// The primary's next writes.
         Replicate(Batch),
-        /// All data of the primary, for a replica that cannot follow its writes.
-        Snapshot(Rc<Store>),
+        /// The data of the primary, for a replica that cannot follow its writes. It is as large as the
+        /// `rows` that the replica lacks.
+        Snapshot { store: Rc<Store>, rows: usize },
         /// How far a replica has come.
         Replicated { epoch: u64, position: u64 } as reply,
         /// A node tells the control how it is.
@@ -36,8 +37,8 @@ interleave_sim::messages! {
         Orders(Rc<Directory>),
         /// Have you got my writes up to this position? The round counts the snapshots sent to you.
         Compare { epoch: u64, position: u64, round: u64 },
-        /// No, and I cannot get there with the writes that I have.
-        Behind { round: u64 } as reply,
+        /// No, I am at this position, and cannot get there with the writes that I have.
+        Behind { epoch: u64, position: u64, round: u64 } as reply,
     }
 }
 

@@ -89,8 +89,8 @@ use interleave_design::{self as design, Blueprint};
 use interleave_model::spec::Nothing;
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Board, Card, Field, Icon, MessageView, NodeView, Tone};
-use interleave_sim::Demand;
 use interleave_sim::Exceptions;
+use interleave_sim::action::Action;
 use interleave_sim::info::{Info, Params};
 use interleave_sim::load::{Arrival, USUAL_SIZE, size_with};
 use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
@@ -183,7 +183,12 @@ impl Protocol for Design {
     }
 
     fn of_setup(setup: &Setup) -> Design {
-        let round_trip = setup.slowest_link(LinkConditions::default()).round_trip();
+        let last_delay = setup.script.iter().rev().find_map(|line| match line.action {
+            Action::Network(change) => change.delay,
+            _ => None,
+        });
+        let delay = last_delay.unwrap_or(setup.network.delay);
+        let round_trip = setup.slowest_link(LinkConditions { delay, ..setup.network }).round_trip();
         let empty = Design { seed: setup.seed, round_trip, ..Design::new(&setup.params) };
         let is_goal =
             |id: &&str| setup.given.iter().any(|(_, it)| it[..] == [design::PROMISE, *id]);
@@ -273,7 +278,7 @@ impl Protocol for Design {
     fn size(msg: &Msg) -> u64 {
         match msg {
             Msg::Replicate(batch) => size_with(batch.writes.len()),
-            Msg::Snapshot(store) => size_with(store.keys()),
+            Msg::Snapshot { rows, .. } => size_with(*rows),
             _ => USUAL_SIZE,
         }
     }
@@ -342,11 +347,6 @@ impl Protocol for Design {
 
     fn is_beyond_repair(&self, servers: &Servers<'_, Self>) -> bool {
         recovery::is_beyond_repair(&self.plan, self.round_trip, servers.states, servers.names)
-    }
-
-    /// The timeouts of a calm design are chosen for the default network.
-    fn allows_calm(_params: &Params, demand: Demand) -> bool {
-        demand.network.round_trip() <= LinkConditions::default().round_trip()
     }
 
     fn replaceable(_params: &Params) -> &'static [&'static str] {

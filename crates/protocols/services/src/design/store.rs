@@ -42,9 +42,14 @@ impl Store {
         self.versions.get(key.into())
     }
 
-    /// The number of keys that were written.
-    pub fn keys(&self) -> usize {
-        self.versions.iter().filter(|version| *version > 0).count()
+    /// The rows that another store needs to become this one: the writes after its place in this history,
+    /// or all keys if those are fewer, or if it has left this history.
+    pub fn rows_after(&self, (epoch, position): (u64, u64)) -> usize {
+        let keys = self.versions.iter().filter(|version| *version > 0).count();
+        if position > self.end_of(epoch) {
+            return keys;
+        }
+        keys.min((self.position - position) as usize)
     }
 
     /// Appends a write. The newer version wins, so a late or repeated write does no harm.

@@ -7,6 +7,7 @@ use super::messages::{Ask, Msg, Receipt};
 use super::node::Node;
 use super::plan::Plan;
 use super::service::Duty;
+use interleave_blocks::phrases::counted;
 use interleave_design::{Access, Kind};
 use interleave_model::view::{Field, MessageView, NodeView, Value};
 use interleave_sim::meter::Meter;
@@ -135,7 +136,9 @@ pub fn message(msg: &Msg, plan: &Plan) -> MessageView {
     let fields = match msg {
         Msg::Call { ask, .. } | Msg::Fill { ask, .. } => of_ask(ask),
         Msg::Replicate(batch) => vec![field("epoch", batch.epoch), field("after", batch.after)],
-        Msg::Snapshot(store) => vec![field("epoch", store.epoch), field("writes", store.position)],
+        Msg::Snapshot { store, .. } => {
+            vec![field("epoch", store.epoch), field("writes", store.position)]
+        }
         Msg::Orders(directory) => vec![field("version", directory.version)],
         _ => Vec::new(),
     };
@@ -177,7 +180,7 @@ pub fn words(msg: &Msg) -> String {
         Msg::Probe => "are you there?".to_string(),
         Msg::Alive => "I am here".to_string(),
         Msg::Replicate(batch) => format!("writes up to {}", batch.end()),
-        Msg::Snapshot(_) => "all data".to_string(),
+        Msg::Snapshot { rows, .. } => counted(*rows as u64, "row"),
         Msg::Replicated { position, .. } => format!("have up to {position}"),
         Msg::Compare { position, .. } => format!("have up to {position}?"),
         Msg::Behind { .. } => "I lack writes".to_string(),
