@@ -10,6 +10,7 @@ use crate::cli::{Out, Verdict, remark};
 use crate::formats::csv;
 use crate::parallel;
 use crate::sim::load::MAX_RATE;
+use crate::sim::quantity::{read_count, read_rate};
 use interleave_analysis::resilience::{
     self, BreakingPoint, Limit, Question, Standing, Study, Tried, show_rate,
 };
@@ -86,8 +87,9 @@ fn answer(
 }
 
 fn rate(word: &str) -> Result<u32, String> {
-    let rate = word.strip_suffix("/s").unwrap_or(word).parse().ok();
-    rate.filter(|rate| (1..=MAX_RATE).contains(rate))
+    let rate = read_count(word).or_else(|| read_rate(&word.to_ascii_lowercase()).ok());
+    rate.and_then(|rate| u32::try_from(rate).ok())
+        .filter(|rate| (1..=MAX_RATE).contains(rate))
         .ok_or_else(|| format!("expected 1 to {MAX_RATE} requests a second"))
 }
 

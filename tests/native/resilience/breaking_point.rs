@@ -214,6 +214,7 @@ fn the_exit_code_says_whether_the_required_rate_holds() {
     let code =
         |rate| ask("breaking-point", &lines, &["--require", rate, "--estimate"]).status.code();
     assert_eq!(["700", "900/s", "0", "10001"].map(code), [0, 1, 2, 2].map(Some));
+    assert_eq!(["700rps", "1k", "11k"].map(code), [0, 1, 2].map(Some));
 
     let spike = format!("{lines}\nat 0s load 1/s\nat 1s load 1000/s for=1ms");
     let options = ["--as-written", "--require", "100"];
