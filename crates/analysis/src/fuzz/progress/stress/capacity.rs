@@ -20,33 +20,35 @@ const BUSY_MAX: u32 = 970;
 
 /// Returns the highest intensity with which the cluster keeps up, if there is one.
 pub fn measure(plan: &Plan) -> Option<u64> {
-    let mut good = FIRST;
-    let mut bad = None;
-    while !keeps_up(plan, good) {
+    let (mut good, mut bad) = (FIRST, None);
+    let mut served = loop {
+        if let Some(served) = keeps_up(plan, good) {
+            break served;
+        }
         bad = Some(good);
         good = Some(good / 2).filter(|half| *half > 0)?;
-    }
+    };
     while bad.is_none() && good < HIGHEST {
         match keeps_up(plan, 2 * good) {
-            true => good *= 2,
-            false => bad = Some(2 * good),
+            Some(more) => (good, served) = (2 * good, more),
+            None => bad = Some(2 * good),
         }
     }
 
-    let Some(mut bad) = bad else { return Some(good) };
+    let Some(mut bad) = bad else { return Some(served) };
     for _ in 0..HALVINGS {
         let middle = good.midpoint(bad);
-        if middle > good && keeps_up(plan, middle) {
-            good = middle;
-        } else {
-            bad = middle;
+        match (middle > good).then(|| keeps_up(plan, middle)).flatten() {
+            Some(more) => (good, served) = (middle, more),
+            None => bad = middle,
         }
     }
-    Some(good)
+    Some(served)
 }
 
-/// Returns true if 99 % of the requests succeed, and neither they nor any messages pile up.
-fn keeps_up(plan: &Plan, intensity: u64) -> bool {
+/// Returns the intensity that was served, if 99 % of the requests succeed, and neither they nor any
+/// messages pile up. By chance, fewer requests can arrive than were asked for.
+fn keeps_up(plan: &Plan, intensity: u64) -> Option<u64> {
     // A cluster that has a cycle is at its worst near the end of it.
     let Scenario { entry, setup, .. } = &plan.base;
     let (cycle, window) = ((entry.fuzzing.settling_time)(&setup.params), window(plan, intensity));
@@ -54,21 +56,19 @@ fn keeps_up(plan: &Plan, intensity: u64) -> bool {
     let until = (plan.start() + filling + window).max(cycle / SECOND * SECOND);
     let (start, from) = (until - window - filling, until - window);
     let scenario = plan.steady(intensity, (start, until));
-    let Ok(mut session) = scenario.start(Watch::RAW) else { return false };
-    let session = &mut *session;
-    if run::advance(session, start).is_err() {
-        return false;
-    }
+    let session = &mut *scenario.start(Watch::RAW).ok()?;
+    run::advance(session, start).ok()?;
     session.listen(&[]);
-    let Ok(period) = Period::play(session, (from, until)) else { return false };
-
-    let serves = match plan.load {
-        Some(_) => {
-            period.failures(plan.may_refuse()) * 100 <= period.arrived && period.ends_what_arrives()
-        }
-        None => super::super::judge::alarm(plan.base.entry, session).is_none(),
-    };
-    serves && !is_full(plan, session, from)
+    let period = Period::play(session, (from, until)).ok()?;
+    if is_full(plan, session, from) {
+        return None;
+    }
+    if plan.load.is_none() {
+        return super::super::judge::alarm(entry, session).is_none().then_some(intensity);
+    }
+    let ended = ((period.answered + period.errors) * SECOND).div_ceil(window);
+    let succeeds = period.failures(plan.may_refuse()) * 100 <= period.arrived;
+    (succeeds && period.ends_what_arrives()).then_some(intensity.min(ended))
 }
 
 fn is_full(plan: &Plan, session: &dyn Session, since: Time) -> bool {

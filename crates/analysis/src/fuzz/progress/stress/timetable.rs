@@ -16,6 +16,8 @@ const HISTORY_OF_COMMANDS: Time = 300 * SECOND;
 const OUTAGE: Time = 3 * SECOND;
 /// At 70 % of its capacity, a cluster needs 7/3 of an outage to work off what it has missed.
 const CATCHING_UP: Time = 3 * OUTAGE;
+/// The time in which users find out that a restart has ended their sessions and transactions.
+const SESSIONS: Time = 2 * SECOND;
 /// The requests that a check looks at, unless they take longer than [`WINDOW_MAX`].
 const SAMPLE: u64 = 200;
 const WINDOW_MIN: Time = 3 * SECOND;
@@ -38,8 +40,11 @@ pub struct Timetable {
 
 /// The time in which enough requests arrive for a check.
 pub fn window(plan: &Plan, intensity: u64) -> Time {
+    // A transaction that fails takes all its further statements along, so their share varies more.
+    let has_transactions = plan.base.entry.service.promise.info().transactions;
+    let sample = if has_transactions { 4 * SAMPLE } else { SAMPLE };
     match plan.load {
-        Some(_) => (SAMPLE.div_ceil(intensity) * SECOND).clamp(WINDOW_MIN, WINDOW_MAX),
+        Some(_) => (sample.div_ceil(intensity) * SECOND).clamp(WINDOW_MIN, WINDOW_MAX),
         None => WINDOW_MIN,
     }
 }
@@ -70,7 +75,7 @@ impl Timetable {
     pub fn scenario(self, plan: &Plan, intensity: u64) -> Scenario {
         let mut generator = plan.generator(intensity);
         plan.requests(&mut generator, intensity, (plan.start(), self.recovered));
-        let light = (self.restarted - self.window, self.restarted);
+        let light = (self.restarted - self.window - SESSIONS, self.restarted);
         plan.requests(&mut generator, intensity.div_ceil(4), light);
 
         let outages =
