@@ -13,6 +13,12 @@ pub const FEW: u64 = 8;
 /// The most entries or rows in a message to a server that catches up. It gets one such piece at a time.
 pub const PIECE: u64 = 32;
 
+/// How often [`Pieces`] can double that size.
+const DOUBLINGS_MAX: u8 = 5;
+
+/// A round trip may vary by so much without any queue.
+const JITTER: Time = 25 * MILLISECOND;
+
 /// So many answers earn one repetition.
 const ANSWERS_PER_REPEAT: u64 = 5;
 
@@ -42,6 +48,12 @@ impl Budget {
     /// Returns true if a request may be repeated that has so many others ahead of it.
     pub fn allows(&mut self, ahead: usize) -> bool {
         (ahead as u64) < FEW || self.spend()
+    }
+
+    /// The same for requests that may be given up. Of more than a [`FEW`] open ones, only the first is
+    /// free, because on a slow link even a few at every timeout take all its room.
+    pub fn allows_among(&mut self, ahead: usize, open: usize) -> bool {
+        open as u64 <= FEW || ahead == 0 || self.spend()
     }
 
     /// Returns true if the answers have earned one more repetition.
@@ -128,6 +140,41 @@ impl RoundTrips {
     }
 }
 
+/// The size of the next piece, for a server whose return others wait for. It grows for as long as a piece
+/// takes hardly longer than the quickest one, so that distance alone does not make catching up slow.
+#[derive(Clone, Copy, Debug, Default, Hash)]
+pub struct Pieces {
+    doublings: Unhashed<u8>,
+    has_lost: Unhashed<bool>,
+    /// When the last one was confirmed, and the shortest time between two confirmations.
+    times: Unhashed<Option<(Time, Time)>>,
+}
+
+impl Pieces {
+    /// The most entries in it.
+    pub fn size(self) -> u64 {
+        if *self.has_lost { PIECE } else { PIECE << *self.doublings }
+    }
+
+    /// Counts a piece that is lost. If it was a large one, it may have overrun a queue, so all later ones
+    /// are small.
+    pub fn lose(&mut self) {
+        *self.has_lost |= *self.doublings > 0;
+    }
+
+    /// Counts a piece that has arrived.
+    pub fn confirm(&mut self, now: Time) {
+        let Some((last, quickest)) = self.times.replace((now, Time::MAX)) else { return };
+        let time = now.saturating_sub(last);
+        let quickest = quickest.min(time);
+        *self.times = Some((now, quickest));
+        *self.doublings = match time < quickest + quickest / 4 + JITTER {
+            true => (*self.doublings + 1).min(DOUBLINGS_MAX),
+            false => self.doublings.saturating_sub(1),
+        };
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -144,6 +191,19 @@ mod tests {
         assert_eq!([repeats(&mut budget, 500), repeats(&mut budget, 500)], [18, 8]);
         (0..10_000).for_each(|_| budget.earn(500));
         assert_eq!(repeats(&mut budget, 500), 40);
+    }
+
+    #[test]
+    fn pieces_grow_until_they_take_longer_or_are_lost() {
+        let (mut pieces, mut now) = (Pieces::default(), 0);
+        let sizes = [100, 100, 100, 110, 200, 100].map(|ms: Time| {
+            now += ms * MILLISECOND;
+            pieces.confirm(now);
+            pieces.size()
+        });
+        assert_eq!(sizes, [32, 64, 128, 256, 128, 256]);
+        pieces.lose();
+        assert_eq!(pieces.size(), 32);
     }
 
     #[test]

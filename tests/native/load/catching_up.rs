@@ -80,3 +80,12 @@ fn a_view_change_carries_only_what_follows_the_stable_checkpoint() {
 expect at end n2.view = 1\nexpect at end load.max < 1.5s\nexpect at end load.errors = 0\nuntil 106s",
     );
 }
+
+/// The majority needs n1, which lacks 12,000 transactions. At 32 for each round trip, that would take 9 s.
+#[test]
+fn pieces_grow_while_their_link_has_room() {
+    super::check(
+        "zab\nat 1s load 500/s keys=2000\nat 2s crash n1\nat 25s load off\nat 26s restart n1
+at 26s crash n2\nat 27s load 10/s\nexpect at end load.recent.answered > 0\nuntil 30s",
+    );
+}

@@ -32,7 +32,9 @@ impl Pbft {
         self.note_checkpoint(replica, from, executed);
         let replica = &*replica;
         let mut send = |msg| self.send(replica, from, msg, cx);
-        if executed < replica.log.len() {
+        // Under a backlog, a replica that advances has its next messages in a queue, and has not lost them.
+        let is_queued = !is_stuck && replica.pending.len() as u64 > FEW;
+        if executed + if is_queued { 2 * PIECE } else { 0 } < replica.log.len() {
             send(Msg::Committed(replica.executed(executed, PIECE)));
         }
 
@@ -41,9 +43,8 @@ impl Pbft {
             if let Some(change) = replica.changes.get(&replica.me) {
                 send(Msg::ViewChange(change.clone()));
             }
-        } else if stage == own {
+        } else if stage == own && !is_queued {
             let is_primary = self.primary(replica.view) == replica.me;
-            // A replica that advances has its next messages in a queue, and has not lost them.
             let wanted = executed + 1..=executed + if is_stuck { PIECE } else { FEW };
             for (proposal, slot) in
                 replica.accepted().filter(|(it, _)| wanted.contains(&it.sequence))

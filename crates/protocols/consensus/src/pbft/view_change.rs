@@ -52,7 +52,9 @@ impl Pbft {
     /// Reminds a primary that works off a backlog of the oldest request, and returns true. Replacing it
     /// would only add to the backlog. One that starves a client is replaced all the same, but later.
     fn reprieve(&self, replica: &mut Replica, cx: &mut Cx<'_, Pbft>) -> bool {
-        let is_busy = replica.is_active && replica.log.len() > *replica.timed_from + FEW;
+        let executed = replica.log.len() - *replica.timed_from;
+        let has_backlog = executed + replica.pending.len() as u64 > FEW + 1;
+        let is_busy = replica.is_active && executed > 0 && has_backlog;
         let oldest = replica.pending.first().cloned();
         let Some(oldest) = oldest.filter(|_| is_busy && *replica.reprieves < REPRIEVES_MAX) else {
             return false;

@@ -7,7 +7,7 @@ use super::history::{History, Transaction, Zxid};
 use super::info::Note;
 use super::state::{Leader, Link, Phase, Role, State, Step};
 use super::{Msg, Zab};
-use interleave_blocks::pacing::{FEW, PIECE};
+use interleave_blocks::pacing::FEW;
 use interleave_blocks::quorum::bit;
 use interleave_blocks::sessions::redirect;
 use interleave_model::spec::KeyValueOp;
@@ -75,6 +75,7 @@ impl Zab {
                 && link.piece.take_if(|(sent, _)| stored >= *sent).is_some()
                 && is_behind
             {
+                link.pieces.confirm(cx.monotonic());
                 repeat_proposals((from, link), &state.history, stored, cx);
             }
             self.commit(state, cx);
@@ -127,10 +128,11 @@ fn repeat_proposals(
     stored: Zxid,
     cx: &mut Cx<'_, Zab>,
 ) {
-    let end = Zxid { counter: history.last().counter.min(stored.counter + PIECE), ..stored };
+    let size = link.pieces.size();
+    let end = Zxid { counter: history.last().counter.min(stored.counter + size), ..stored };
     if end.counter <= stored.counter + FEW || link.takes_piece(stored, end) {
         cx.report(Note::ProposalRepeated, || [follower.into()]);
-        for transaction in history.after(stored).take(PIECE as usize) {
+        for transaction in history.after(stored).take(size as usize) {
             cx.send(follower, Msg::Propose(transaction.clone()));
         }
     }

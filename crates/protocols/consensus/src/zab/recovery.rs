@@ -11,7 +11,7 @@ use super::history::{History, Zxid};
 use super::info::Note;
 use super::state::{Leader, Link, Phase, Role, State, Step};
 use super::{AckEpoch, Msg, Timer, Zab};
-use interleave_blocks::pacing::{FEW, PIECE};
+use interleave_blocks::pacing::FEW;
 use interleave_blocks::quorum::{bit, nodes};
 use interleave_blocks::sessions::Requests;
 use interleave_model::types::NodeId;
@@ -102,6 +102,9 @@ impl Zab {
         if leader.phase > Phase::Discovery {
             let link = leader.links.entry(from).or_default();
             let is_next = link.piece.is_some_and(|(sent, _)| received >= sent);
+            if is_next {
+                link.pieces.confirm(cx.monotonic());
+            }
             send_history((from, link), (epoch, &state.history), received, cx);
             if is_next && leader.phase == Phase::Synchronization {
                 self.reset_timeout(cx);
@@ -193,7 +196,7 @@ fn send_history(
     cx: &mut Cx<'_, Zab>,
 ) {
     let shared = whole.count_to(known);
-    let history = whole.prefix(shared + PIECE);
+    let history = whole.prefix(shared + link.pieces.size());
     if history.len() - shared <= FEW || link.takes_piece(known, history.last()) {
         let is_partial = history.len() < whole.count_to(Zxid { epoch, counter: 0 });
         cx.send(follower, Msg::NewLeader { epoch, history, known, is_partial });

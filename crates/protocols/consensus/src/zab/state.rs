@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::history::{History, Transaction, Zxid};
+use interleave_blocks::pacing::Pieces;
 use interleave_blocks::quorum::bit;
 use interleave_blocks::sessions::{Machine, Requests};
 use interleave_model::spec::KeyValue;
@@ -153,6 +154,8 @@ pub(super) struct Link {
     /// While it is far behind: the end of the piece that was sent last, and how often the follower has
     /// shown since then that it lacks it.
     pub piece: Option<(Zxid, u8)>,
+    /// The size of such pieces.
+    pub pieces: Pieces,
 }
 
 impl State {
@@ -227,10 +230,12 @@ impl Link {
     pub fn takes_piece(&mut self, received: Zxid, end: Zxid) -> bool {
         if let Some((sent, asked)) = &mut self.piece
             && received < *sent
-            && *asked < ASKS_PER_PIECE
         {
-            *asked += 1;
-            return false;
+            if *asked < ASKS_PER_PIECE {
+                *asked += 1;
+                return false;
+            }
+            self.pieces.lose();
         }
         self.piece = Some((end, 0));
         true

@@ -5,7 +5,7 @@ use super::info::Note;
 use super::keys::Key;
 use super::state::{Msg, Pending, State};
 use super::{ConsistentHashing, Cx, Request};
-use interleave_blocks::pacing::{FEW, Sent};
+use interleave_blocks::pacing::{FEW, Sent, Timeouts};
 use interleave_blocks::quorum::{bit, nodes};
 use interleave_model::spec::{KeyValue, KeyValueOp, Service};
 use interleave_model::types::NodeId;
@@ -59,8 +59,9 @@ impl ConsistentHashing {
             cx.report(Note::Copied, || [key.name.clone().into(), Value::Nodes(nodes(missing))]);
         }
         state.pending.retain(|pending| pending.request.client != client);
-        let sent = Sent::first(cx.monotonic());
-        let pending = Pending { request, key, version, answer, missing, waited: false, sent };
+        let (sent, timeouts) = (Sent::first(cx.monotonic()), Timeouts::default());
+        let pending =
+            Pending { request, key, version, answer, missing, waited: false, sent, timeouts };
         replicate(state, &pending, cx);
         state.pending.push(pending);
         answer_all(state, cx);
@@ -96,10 +97,13 @@ impl ConsistentHashing {
     }
 
     /// Sends again what was not answered since the timer last went off, as far as the budget allows.
+    /// Forgetting an abandoned request is as safe as a crash.
     pub(super) fn replicate_again(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         let (mut all, now) = (std::mem::take(&mut state.pending), cx.monotonic());
+        all.retain(|pending| !pending.timeouts.is_abandoned());
         let is_light = all.len() as u64 <= FEW;
         for (ahead, pending) in all.iter_mut().enumerate() {
+            pending.timeouts.add();
             if std::mem::replace(&mut pending.waited, true)
                 && (is_light || state.round_trips.is_overdue(pending.sent, now))
                 && state.budget.allows(ahead)

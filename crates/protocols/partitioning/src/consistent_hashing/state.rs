@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::disks::Disk;
 use super::keys::{Entry, Key, Keys, Version};
 use super::membership::{Layout, Membership};
-use interleave_blocks::pacing::{Budget, RoundTrips, Sent};
+use interleave_blocks::pacing::{Budget, RoundTrips, Sent, Timeouts};
 use interleave_model::spec::{KeyValueOp, KeyValueOut};
 use interleave_model::types::{NodeId, Time};
 use interleave_sim::chunks::Chunks;
@@ -68,6 +68,8 @@ pub struct Pending {
     pub waited: bool,
     /// When its entry was last sent.
     pub sent: Sent,
+    /// For how long its client has been silent.
+    pub timeouts: Timeouts,
 }
 
 /// Keys that this server hands over to another one.

@@ -11,7 +11,7 @@ pub(super) static INFO: Info = Info {
     title: "Atomic register (ABD)",
     summary: "Without a leader, servers ask majorities, so that several copies behave like a single one.",
     reference: "Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems, 1995",
-    revision: 4,
+    revision: 5,
     servers: Count { default: 3, min: 1, max: SERVERS_MAX as u32 },
     clients: Count { default: 2, min: 0, max: 8 },
     params: &[],

@@ -420,9 +420,10 @@ impl State {
     /// abandoned operation is as safe as a crash.
     fn ask_again(&mut self, cx: &mut Cx<'_, AtomicRegister>) {
         self.running.retain(|operation| !operation.timeouts.is_abandoned());
+        let open = self.running.len();
         for (ahead, operation) in self.running.iter_mut().enumerate() {
             operation.timeouts.add();
-            if !std::mem::take(&mut operation.is_fresh) && self.budget.allows(ahead) {
+            if !std::mem::take(&mut operation.is_fresh) && self.budget.allows_among(ahead, open) {
                 operation.send(cx);
             }
         }

@@ -278,6 +278,7 @@ impl QuorumStore {
         let mut exhausted = Vec::new();
         // The operations whose clients wait come first in the budget.
         let waiting = running.iter().filter(|it| it.is_asking() && !it.replied).count();
+        let open = running.iter().filter(|it| it.is_asking()).count();
         let mut ahead = [0, waiting];
         for operation in running.iter_mut().filter(|operation| operation.is_asking()) {
             if std::mem::take(&mut operation.fresh) {
@@ -285,7 +286,11 @@ impl QuorumStore {
             }
             operation.attempts += 1;
             let ahead = &mut ahead[usize::from(operation.replied)];
-            let may_repeat = state.budget.allows(*ahead);
+            // Under a load, even a few open operations of each coordinator would swamp a slow server.
+            let may_repeat = match cx.names().is_user(operation.client) {
+                true => !operation.replied && (*ahead == 0 || state.budget.spend()),
+                false => state.budget.allows_among(*ahead, open),
+            };
             *ahead += 1;
             self.ask_silent(state, operation, may_repeat, cx);
             if !operation.is_asking() {

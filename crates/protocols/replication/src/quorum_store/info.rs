@@ -12,7 +12,7 @@ pub(super) static INFO: Info = Info {
     title: "Leaderless quorums (Dynamo)",
     summary: "Any server accepts writes, and a few copies are enough. The store is available, but reads may be old.",
     reference: "DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007",
-    revision: 3,
+    revision: 4,
     servers: Count { default: 5, min: 1, max: SERVERS_MAX as u32 },
     clients: Count { default: 2, min: 0, max: 8 },
     params: Param::INFOS,

@@ -77,6 +77,7 @@ impl Instance {
 
     pub fn on_command(&mut self, protocol: &Discovery, command: &str, cx: &mut Cx<'_, Discovery>) {
         match command {
+            "break" | "mend" if self.is_broken == (command == "break") => {}
             "break" | "mend" => {
                 self.is_broken = command == "break";
                 cx.report(if self.is_broken { Note::Broken } else { Note::Mended }, || []);
