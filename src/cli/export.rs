@@ -4,8 +4,8 @@ use super::{Out, Verdict, remark};
 use crate::formats::walk::Window;
 use crate::formats::{json_lines, mermaid, metrics, shiviz};
 use crate::narration::pacing;
-use crate::scenario::FullScenario;
 use crate::scenario::run::advance;
+use crate::scenario::{FullScenario, collapse};
 use crate::sim::session::{Session, Watch};
 use crate::types::Span;
 
@@ -38,6 +38,9 @@ pub fn run(
     let mut stopped = None;
     for run in &mut runs {
         stopped = stopped.or(advance(&mut **run, until).err());
+    }
+    for warning in collapse::warnings(scenario, &runs) {
+        remark(&format!("warning: {warning}"));
     }
     let titles = scenario.lane_titles();
     let named: Vec<(&str, &dyn Session)> =

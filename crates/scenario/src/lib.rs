@@ -272,7 +272,9 @@ impl Scenario {
                 trips @ 2.. if asks => ("the round trips of a request", trips * round_trip),
                 _ => (ROUND_TRIP, round_trip),
             };
-            warnings.extend(unless_longer(timeout, needed, consequence));
+            let has_load = script.iter().any(|line| matches!(line.action, Action::Load(_)));
+            let is_used = asks || !has_load || self.entry.allows_retries;
+            warnings.extend(unless_longer(timeout, needed, consequence).filter(|_| is_used));
         }
         warnings
     }
@@ -290,7 +292,7 @@ impl Scenario {
                 _ => {}
             }
         }
-        sending + serving
+        if self.setup.manual { 0 } else { sending + serving }
     }
 
     /// The combined revision of the protocols, as a link carries it.

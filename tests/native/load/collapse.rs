@@ -31,7 +31,10 @@ fn a_retry_storm_is_named_with_a_cure_that_works() {
 
     let storm = "at 0s load 8/s spacing=even\nat 2s slow n2 10x\nat 5s slow n2 1x\nuntil 15s";
     let warning = collapse(&format!("overload\n{storm}")).expect("a warning");
-    assert!(warning.contains("Server is saturated") && warning.contains("`retries`"), "{warning}");
+    assert!(
+        warning.contains("Server is saturated") && warning.contains("`retries=0`"),
+        "{warning}"
+    );
 }
 
 /// Users that give up cannot replace what they have written, so ever more siblings travel.
@@ -78,6 +81,47 @@ fn neither_an_outage_nor_too_much_load_is_a_retry_storm() {
 }
 
 #[test]
+fn a_recovery_from_an_outage_is_no_retry_storm() {
+    let lines = "raft nodes=3\nat 0s serve all time=2ms\nat 1s load 60/s\nat 10s crash all
+at 13s restart all\nuntil 14.5s";
+    assert_eq!(collapse(lines), None);
+}
+
+/// Each runs at about 70 % of its capacity, and gets three times that capacity for 4 s.
+#[test]
+fn the_repetitions_of_servers_do_not_keep_a_spike_alive() {
+    for (head, rate) in [
+        ("atomic_register\nat 0s bandwidth 15kB/s", 51),
+        ("quorum_store conflicts=last_writer_wins\nat 0s bandwidth 15kB/s", 153),
+        ("quorum_store conflicts=last_writer_wins\nat 0s serve all time=4ms queue=1000", 112),
+        ("quorum_store conflicts=last_writer_wins\nat 0s serve all time=10ms queue=1000", 44),
+        ("pbft\nclients timeout=2s retry=off\nat 0s bandwidth 15kB/s", 25),
+    ] {
+        let spike = rate * 30 / 7;
+        let load = format!("at 2s load {rate}/s keys=500\nat 20s load {spike}/s for=4s");
+        super::check(&format!("{head}\n{load}\nexpect at end load.recent.errors = 0\nuntil 120s"));
+    }
+}
+
+#[test]
+fn an_overload_without_a_known_cure_is_named_too() {
+    let lines = "atomic_register\nat 0s bandwidth 15kB/s\nat 2s load 51/s keys=500
+at 20s load 219/s for=4s\nuntil 30s";
+    let warning = collapse(lines).expect("a warning");
+    assert!(
+        warning.contains("100 % of the requests fail. This load was served before"),
+        "{warning}"
+    );
+}
+
+#[test]
+fn a_load_that_was_always_too_high_is_not_said_to_have_been_served() {
+    let lines = "raft\nclients timeout=2s retry=off\nat 0s serve all time=5ms queue=2000
+at 1s load 25/s keys=100\nexpect at end load.recent.errors > 50%\nuntil 70s";
+    assert_eq!(collapse(lines), None);
+}
+
+#[test]
 fn a_run_says_what_its_protocol_does_not_repair() {
     let lines = "locks work=2s..2s lease=1s\nat 0.1s n3 update\nuntil 30s";
     assert!(collapse(lines).is_some_and(|warning| warning.contains("outlasts its `lease`")));
@@ -106,6 +150,7 @@ fn abandoned_requests_are_not_repeated_for_ever() {
         ("atomic_register", &["n2", "n3"]),
         ("quorum_store", &["n2", "n3"]),
         ("sharding", &["n3"]),
+        ("consistent_hashing", &["n1", "n2"]),
     ] {
         // Replicas of PBFT that wait for a view repeat their request for it, once for each status.
         let (without, with) = (idle_events(protocol, down, 1), idle_events(protocol, down, 50));
@@ -119,11 +164,7 @@ fn abandoned_requests_are_not_repeated_for_ever() {
 /// These must finish what they have begun, so they go on, but with a few messages at a time.
 #[test]
 fn unfinished_work_is_repeated_at_a_bounded_rate() {
-    for (protocol, down) in [
-        ("multi_paxos nodes=3", &["n2", "n3"][..]),
-        ("saga", &["n3"]),
-        ("consistent_hashing", &["n1", "n2"]),
-    ] {
+    for (protocol, down) in [("multi_paxos nodes=3", &["n2", "n3"][..]), ("saga", &["n3"])] {
         let (some, many) = (idle_events(protocol, down, 50), idle_events(protocol, down, 200));
         assert!(
             many <= some + some / 4,

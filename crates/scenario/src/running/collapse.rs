@@ -5,8 +5,8 @@ use interleave_catalog::Entry;
 use interleave_model::types::{MILLISECOND, SECOND, Span, Time};
 use interleave_sim::action::Action;
 use interleave_sim::info::ParamValue;
-use interleave_sim::load::Slowdown;
-use interleave_sim::meter::{Meter, SLICE};
+use interleave_sim::load::{Load, Slowdown};
+use interleave_sim::meter::{Meter, Metric, SLICE};
 use interleave_sim::session::{Recovery, Session, Setup};
 use interleave_sim::{Curve, RecoveryChecker};
 
@@ -15,6 +15,8 @@ const RETRIES: &str = "retries";
 
 /// The seconds that are looked at together.
 const SECONDS: u64 = 2;
+/// An overload counts as lasting if nothing has changed for so long.
+const LASTING: Time = 5 * SECOND;
 /// A server that works for so much of its time is saturated, in tenths of a per cent.
 const BUSY: u32 = 950;
 /// A link that needs so long for what waits is saturated.
@@ -25,6 +27,8 @@ const SLOWER: u64 = 3;
 /// The requests of some seconds.
 #[derive(Default)]
 struct Counts {
+    /// Their end.
+    end: Time,
     arrived: u64,
     attempts: u64,
     answered: u64,
@@ -35,7 +39,7 @@ struct Counts {
 
 impl Counts {
     fn before(meter: &Meter, end: Time) -> Counts {
-        let mut counts = Counts::default();
+        let mut counts = Counts { end, ..Counts::default() };
         for second in (0..SECONDS).filter_map(|back| end.checked_sub(back * SECOND)) {
             let sample = meter.sample(second);
             counts.arrived += sample.arrived;
@@ -56,10 +60,14 @@ impl Counts {
         self.waited / self.answered.max(1)
     }
 
+    fn has_errors(&self) -> bool {
+        self.errors * 50 > self.arrived
+    }
+
     /// What the users notice, as the end of a sentence.
     fn harm(&self, usual: &Counts) -> Option<String> {
-        if self.errors * 50 > self.arrived {
-            let failed = (100 * self.errors / self.arrived.max(1)).min(100);
+        if self.has_errors() {
+            let failed = 100 * self.errors / (self.errors + self.answered);
             return Some(format!(", and {failed} % of the requests fail"));
         }
         let factor = self.latency().checked_div(usual.latency()).filter(|it| *it >= SLOWER)?;
@@ -69,7 +77,11 @@ impl Counts {
 
 /// Returns the warning for a run that ends in a collapse, if it does.
 pub fn warning(entry: &Entry, run: &dyn Session) -> Option<String> {
-    overload(entry, run).map(|(words, _)| words).or_else(|| beyond_repair(entry, run))
+    // A design that answers nothing at all has a more precise warning about its settings.
+    let is_unfinished =
+        entry.is_composed() && run.truth().is_none_or(|truth| truth.total(Metric::Answered) == 0);
+    let overload = overload(entry, run).map(|(words, _)| words);
+    overload.or_else(|| beyond_repair(entry, run).filter(|_| !is_unfinished))
 }
 
 /// The warnings of a scenario's runs. Of two runs, each begins with its title.
@@ -138,12 +150,13 @@ impl Cure {
 }
 
 /// Describes an overload that sustains itself: all servers run, but one of them or a link is saturated
-/// at a rate that they have served before.
-pub fn overload(entry: &Entry, run: &dyn Session) -> Option<(String, Cure)> {
+/// at a rate that they have served before. The cure is `None` if no setting is known to end it.
+pub fn overload(entry: &Entry, run: &dyn Session) -> Option<(String, Option<Cure>)> {
     let (truth, setup, end) = (run.truth()?, run.setup(), run.now() / SLICE * SLICE);
     let is_well =
         |node| truth.is_absent(node) || run.node(node).up && truth.slowdown(node) == Slowdown::NONE;
-    let saturated = saturated(run).filter(|_| run.names().servers().all(is_well))?;
+    let is_steady = run.names().servers().all(is_well) && last_change(setup, end) + LASTING <= end;
+    let saturated = saturated(run).filter(|_| is_steady)?;
     let now = Counts::before(truth.meter()?, end);
     let usual = served_before(truth.meter()?, setup, end, now.arrived)?;
     let harm = now.harm(&usual);
@@ -154,28 +167,52 @@ pub fn overload(entry: &Entry, run: &dyn Session) -> Option<(String, Cure)> {
             (harm?, [now.tries(), usual.tries()].map(|it| format!("{}.{}", it / 10, it % 10)));
         let cure = match entry.entrance {
             None => "to wait instead of retrying: `clients timeout=2s retry=off`",
-            Some(_) => "fewer `retries`",
+            Some(_) => "`retries=0`",
         };
         let words = format!(
             "the run ends in a retry storm: {saturated}{harm}. A request takes {now} attempts, and \
              took {usual} while this load was served. The cure is {cure}."
         );
-        return Some((words, Cure::NoRetries));
+        return Some((words, Some(Cure::NoRetries)));
     }
 
-    let overload = entry.exceptions.overload?;
-    let note = entry.info.notes.iter().position(|note| note.id == overload.note)?;
-    let (why, (name, value)) = (overload.why, (overload.cure)(&setup.params));
-    let place = entry.info.params.iter().position(|param| param.name == name)?;
     // A link can fall behind unnoticed, if the quorums do without it.
-    let is_unnoticed = truth.longest_backlog().is_some_and(|(_, wait)| wait >= SECOND);
-    let harm = harm.or(is_unnoticed.then(String::new))?;
-    (run.notes_reached() >> note & 1 == 1 && setup.params.values[place] != value).then(|| {
-        let words = format!(
-            "the run ends in an overload: {saturated}{harm}. {why}. The cure is `{name}={value}`."
-        );
-        (words, Cure::Param(place, value))
-    })
+    let is_noticeable = harm.is_some() || truth.longest_backlog().is_some_and(|it| it.1 >= SECOND);
+    let state = format!("the run ends in an overload: {saturated}{}", harm.unwrap_or_default());
+    match known_reason(entry, run) {
+        Some((reason, cure)) => is_noticeable.then(|| (format!("{state}. {reason}"), Some(cure))),
+        // Without a fault or a spike since then, the load has probably always been too high.
+        None => (now.has_errors() && usual.end <= last_change(setup, end)).then(|| {
+            let reason = "This load was served before. If the queues are full of requests whose users \
+                          have given up, shorter queues or a pause of the load end that.";
+            (format!("{state}. {reason}"), None)
+        }),
+    }
+}
+
+/// The reason for an overload that the engine names, if the run can have it, and its cure.
+fn known_reason(entry: &Entry, run: &dyn Session) -> Option<(String, Cure)> {
+    let (overload, params) = (entry.exceptions.overload?, &run.setup().params);
+    let note = entry.info.notes.iter().position(|note| note.id == overload.note)?;
+    let (name, value) = (overload.cure)(params);
+    let place = entry.info.params.iter().position(|param| param.name == name)?;
+    let applies = run.notes_reached() >> note & 1 == 1 && params.values[place] != value;
+    let words = format!("{}. The cure is `{name}={value}`.", overload.why);
+    applies.then_some((words, Cure::Param(place, value)))
+}
+
+/// The end of the last fault, repair or spike that has begun by a time.
+fn last_change(setup: &Setup, time: Time) -> Time {
+    let earlier = setup.script.iter().take_while(|line| line.moment.at <= time);
+    let ends = earlier.map(|line| match &line.action {
+        Action::Request { .. } => 0,
+        Action::Rule(rule) => rule.until,
+        Action::Load(Load { hold: Some(hold), ramp, .. }) => {
+            line.moment.at + hold + 2 * ramp.unwrap_or(0)
+        }
+        _ => line.moment.at,
+    });
+    ends.max().unwrap_or(0)
 }
 
 /// The best seconds in which as many requests were served as have `arrived` before the `end`, with the
@@ -184,7 +221,7 @@ fn served_before(meter: &Meter, setup: &Setup, end: Time, arrived: u64) -> Optio
     // At a low rate, chance makes some seconds much busier than the load asks for.
     let sent = |time| Curve::expected_requests(&setup.script, time);
     let asked = arrived.min(sent(end) - sent(end.saturating_sub(SECONDS * SECOND)));
-    let last_change = |time: Time| {
+    let limits = |time: Time| {
         let earlier = setup.script.iter().take_while(|line| line.moment.at < time);
         let changes = earlier.map(|line| &line.action).filter(|action| match action {
             Action::Load(load) => load.skew.is_some(),
@@ -193,7 +230,7 @@ fn served_before(meter: &Meter, setup: &Setup, end: Time, arrived: u64) -> Optio
         changes.last()
     };
     let ends = (SECONDS..=end / SECOND).map(|second| second * SECOND);
-    let alike = ends.filter(|time| asked > 0 && last_change(time - SECOND) == last_change(end));
+    let alike = ends.filter(|time| asked > 0 && limits(time - SECOND) == limits(end));
     let counts = alike.map(|time| Counts::before(meter, time));
     let served = counts.filter(|it| it.errors * 100 <= it.arrived && it.answered * 10 >= asked * 9);
     served.min_by_key(|it| (it.tries(), it.latency()))

@@ -81,7 +81,7 @@ impl StressTrial {
             return Ok(Some(stall));
         }
         let entry = self.scenario.entry;
-        if let Some((_, cure)) = collapse::overload(entry, &*session) {
+        if let Some((_, Some(cure))) = collapse::overload(entry, &*session) {
             let Some(cured) = self.cured(cure) else { return Ok(Some(stall)) };
             let because = cured
                 .stall()?
