@@ -193,3 +193,24 @@ fn forms_show_and_edit_typed_lines() {
     let request = Subject::Request("write".into());
     assert_eq!(edited(request, "does", "read")[3], "request write does=read");
 }
+
+#[test]
+fn a_near_miss_in_a_design_names_the_right_form() {
+    let design = "design\nservice Api\ndatabase DB\ncall Users > Api\n";
+    for (line, message) in [
+        ("Api -> DB", "a call begins with `call`"),
+        ("Users -> Api -> DB", "a call begins with `call`"),
+        ("db Orders", "`database`"),
+        ("call Users -> Api -> DB", "for each call"),
+        ("call Users>Api>DB", "for each call"),
+        ("call Api <-> DB", "one caller, and then one callee"),
+        ("call DB <- Api", "one caller, and then one callee"),
+        ("Api replicas=2", "cannot begin with `api`"),
+        ("load.errors < 1%", "a goal begins with `expect at end`"),
+        ("expect at end p99.9 < 500ms", "`load.p99.9`"),
+        ("expect at end load.errors < 0.01", "a share such as `1%`"),
+    ] {
+        let error = error(&format!("{design}{line}"));
+        assert!(error.contains(message), "{line}: {error}");
+    }
+}

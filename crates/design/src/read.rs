@@ -13,6 +13,8 @@ const CACHE_QUEUE: u32 = 1_000;
 /// How many writes a replica applies in the time of one query, unless its line says otherwise.
 const APPLY_SPEED: u64 = 10;
 
+const CALL_FORM: &str = "a line such as `call App > Orders` for each call";
+
 /// Words that mean something else where a name can stand.
 const RESERVED: [&str; 7] = ["all", "count", "reached", "load", "off", "for", "control"];
 
@@ -77,6 +79,9 @@ fn name(line: &Line) -> Result<&str, Problem> {
     let expected = format!("a name of up to {NAME_MAX} letters, digits, `-` and `_`");
     let name = line.word(1, &expected)?;
     let is_id = |rest: &str| !rest.is_empty() && rest.bytes().all(|byte| byte.is_ascii_digit());
+    if name.trim_start_matches(['-', '=']) == ">" {
+        return Err(line.problem(0, "a call begins with `call`").expected(CALL_FORM));
+    }
     let why = if name.contains('=') {
         "is a setting, and the name comes first"
     } else if !name.starts_with(char::is_alphabetic) {
@@ -267,6 +272,12 @@ fn call<'a>(
     let all = 0..blueprint.parts.len();
     let caller = part_at(1, &|caller, _| all.clone().any(|callee| can_call(caller, callee)))?;
     let from = &blueprint.parts[caller];
+    let mut arrows = line.words.iter().enumerate().take(5).skip(2);
+    if let Some((place, _)) = arrows.find(|(at, it)| it.contains(if *at == 2 { '<' } else { '>' }))
+    {
+        let why = "a call has one caller, and then one callee";
+        return Err(line.problem(place, why).expected(CALL_FORM));
+    }
     if line.words.get(2).is_none_or(|arrow| arrow != ">") {
         return Err(line.problem(2, "an arrow is missing here").offering([">"]));
     }

@@ -356,6 +356,12 @@ fn read_fact(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Fact> {
     if token.text == "reached" {
         return read_reached(cursor, known);
     }
+    if token.text.strip_prefix('p').and_then(read_percentile).is_some()
+        && cursor.peek().is_some_and(|next| next.text.starts_with(['<', '>']))
+    {
+        let expected = format!("`load.{}`", token.text);
+        return Err(cursor.at(token, "a percentile belongs to the load").expected(expected));
+    }
     if let Some((target, field)) = token.text.split_once('.') {
         let column = token.column + target.chars().count() as u32 + 1;
         if target == "load" {
@@ -428,6 +434,9 @@ fn read_metric(cursor: &mut Cursor<'_>, known: ActionContext, word: Part<'_>) ->
             let form = "a share such as `0.5%`";
             let token = cursor.word(form)?;
             cursor.convert(token, form, units::read_share)?.into()
+        }
+        None if metric.is_fate() => {
+            cursor.number("a number, or a share such as `1%`", 0, u64::MAX)?
         }
         None => cursor.number("a number", 0, u64::MAX)?,
     };

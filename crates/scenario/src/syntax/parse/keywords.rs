@@ -87,10 +87,12 @@ pub(super) fn is_client_name(word: &str) -> bool {
     word.strip_prefix('c').is_some_and(|number| number.parse::<u64>().is_ok())
 }
 
+pub(super) const UNKNOWN_START: &str = "a line of a scenario cannot begin with";
+
 pub(super) fn unknown_start(cursor: &Cursor<'_>) -> Fault {
     let Some(token) = cursor.peek() else { return cursor.missing("a line of a scenario") };
     let protocols = Vec::from_iter(catalog::listings().map(|listing| listing.id));
     let known = [KEYWORDS, &protocols, VERBS, &LANES].concat();
-    let message = format_args!("a line of a scenario cannot begin with {}", quote(&token.text));
+    let message = format_args!("{UNKNOWN_START} {}", quote(&token.text));
     cursor.at(token, message).expected(one_of(KEYWORDS)).nearest(&token.text, &known)
 }

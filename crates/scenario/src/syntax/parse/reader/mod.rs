@@ -16,7 +16,7 @@ pub(crate) use self::code::unknown_types;
 #[doc(hidden)]
 pub use self::finish::last_time;
 use super::keywords::{
-    KEYWORDS, OF_ONE, clock_off, is_action, is_beside, is_client_name, is_clock_off,
+    KEYWORDS, OF_ONE, UNKNOWN_START, clock_off, is_action, is_beside, is_client_name, is_clock_off,
     is_known_start, unknown_start,
 };
 use crate::limits::MAX_DIAGNOSTICS;
@@ -189,6 +189,7 @@ impl Reader {
         };
         let names = NodeNames { servers: params.servers, clients: params.clients };
         let (mut lexed, groups) = (Cow::Borrowed(lexed), self.groups.clone());
+        let mut as_written: Option<Fault> = None;
         loop {
             let known = Some(ActionContext { entry, names });
             let mut cursor = Cursor::new(line, &lexed).with_groups(&groups);
@@ -199,8 +200,13 @@ impl Reader {
             match with_id(&lexed, fault.column, names, given, |node| entry.node_name(params, node))
             {
                 Some(respelled) => lexed = Cow::Owned(respelled),
+                // The text of a design has no ids, so its errors must not show one.
+                None if self.is_composed && fault.message.starts_with(UNKNOWN_START) => {
+                    return Err(as_written.unwrap_or(fault));
+                }
                 None => return Err(fault),
             }
+            as_written.get_or_insert(fault);
         }
     }
 
@@ -245,7 +251,7 @@ impl Reader {
                 None if is_known_start(word) => Ok(()),
                 // Without a clock, a line may begin with any node or role.
                 None if entry.is_some() && (self.manual || looks_like_node(word)) => Ok(()),
-                None => Err(unknown_start(cursor).offering(self.starts(None))),
+                None => Err(self.unknown_start(cursor, None)),
             },
         }
     }
@@ -308,13 +314,26 @@ impl Reader {
             "expect" => self.expect(cursor, known),
             _ if is_action(word, known) || is_client_name(word) => self.bare_action(cursor, known),
             _ => {
-                let mut fault = unknown_start(cursor).offering(self.starts(Some(known)));
+                let mut fault = self.unknown_start(cursor, Some(known));
                 if known.entry.runs_code() {
                     fault.message.push_str("; a line of code begins with `|`");
                 }
                 Err(fault)
             }
         }
+    }
+
+    fn unknown_start(&self, cursor: &Cursor<'_>, known: Option<ActionContext>) -> Fault {
+        let mut fault = unknown_start(cursor).offering(self.starts(known));
+        if !self.is_composed {
+            return fault;
+        }
+        if cursor.peek().is_some_and(|token| token.text.contains('.')) {
+            fault.message = "a goal begins with `expect at end` or `expect always`".to_string();
+        } else if cursor.rest().iter().take(2).any(|token| token.text.contains('>')) {
+            fault.message = "a call begins with `call`".to_string();
+        }
+        fault.expected(one_of(&[interleave_design::KEYWORDS, &["at", "expect", "until"]].concat()))
     }
 
     /// The words that may begin a line here, given the lines before it.
