@@ -65,6 +65,7 @@ test('a run that breaks a goal opens where it begins to fail', SLICES, async (fi
   await button(app, /^Open the run at/).last().click();
   await eventually(async () => assert.doesNotMatch(await textOf(page), /until 30s/));
   await app().getByText(/^[1-9]\d*\.\d+ s of/).waitFor();
+  await app().getByRole('region', { name: 'Notice' }).getByText('The run begins to fail here.').waitFor();
 });
 
 test('a search shows its progress, and ends when it is stopped or closed', SLICES, async (fixture) => {
@@ -157,4 +158,11 @@ test('a run with all replicas of autoscaling says that it is a copy', SLICES, as
   await dialog(app).getByText('Autoscaling has already started all 3 replicas of App.').waitFor();
   await button(app, /^Open the run at/).first().click();
   await app().getByText(/This copy has all replicas/).first().waitFor();
+});
+
+test('a goal that the design cannot guarantee gets no tick', async (fixture) => {
+  const { app } = fixture;
+  await show(fixture, SHOP.replace('connections=2', 'replicas=1').replace('until', 'expect always acknowledged_kept\nuntil'));
+  const goals = app().getByRole('group', { name: 'Goals' });
+  await goals.getByText('○no acknowledged write is lost: not guaranteed').waitFor();
 });

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::editor::Editor;
 use super::field::{Control, Field};
 use crate::player::design::{Edit, Item, Subject};
-use interleave_design::{Form, Kind, NODES_MAX, Setting};
+use interleave_design::{APPLY, Form, Kind, NODES_MAX, Setting};
 
 /// A line whose settings a form shows.
 pub struct Settings<'a> {
@@ -75,6 +75,7 @@ impl Settings<'_> {
                 Control::Steps(least, most)
             }
             Form::Share(_) if setting.default.is_empty() => Control::Text("the rest"),
+            _ if setting == APPLY => Control::Text("a tenth of a query"),
             Form::Count(..) | Form::Time(..) | Form::Work(..) | Form::Share(_) => {
                 Control::Text(setting.default)
             }

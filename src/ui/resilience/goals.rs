@@ -146,7 +146,7 @@ pub fn Goals(props: &GoalsProps) -> Html {
 
 /// The sign of a goal's state, with a word for screen readers.
 pub fn sign(standing: &Standing) -> Html {
-    let word = standing.holds.map_or("open", |holds| if holds { "met" } else { "broken" });
+    let word = standing.outcome().map_or("open", |holds| if holds { "met" } else { "broken" });
     html! { <span class={classes!("goal-sign", word)} role="img" aria-label={word}>{standing.sign()}</span> }
 }
 

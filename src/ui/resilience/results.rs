@@ -10,6 +10,7 @@ use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, Store};
 use interleave_analysis::resilience::{BreakingPoint, Limit, Outcome, Tried, Verdict, show_rate};
 
+const FAILS_HERE: &str = "The run begins to fail here. Play it to see the goal break.";
 const SCALED_UP: &str = "This copy has all replicas that autoscaling can start. The browser's Back returns to your design.";
 
 /// What is known about one of the runs side by side.
@@ -60,7 +61,7 @@ pub fn lane(store: &Store, place: usize, lane: &Lane, is_complete: bool) -> Html
 fn limit(store: &Store, lane: usize, found: &BreakingPoint, limit: &Limit, goals: &str) -> Html {
     let run = |Tried { rate, text, goals, fails_at }: &Tried| {
         let label = format!("Open the run at {}", show_rate(*rate));
-        let (open, store) = (open(store, text, lane, *fails_at), store.clone());
+        let (open, store) = (open(store, text, lane, (*fails_at, None)), store.clone());
         let notice = found.is_scaled_up.then_some(SCALED_UP);
         let onclick = move |event| {
             open.emit(event);
@@ -96,12 +97,11 @@ fn limit(store: &Store, lane: usize, found: &BreakingPoint, limit: &Limit, goals
 fn faults(store: &Store, lane: usize, at: Time, all: &[Outcome], verdict: Verdict) -> Html {
     let run = |outcome: &Outcome| {
         let label = format!("Open the run in which {}", outcome.words);
+        let onclick = open(store, &outcome.text, lane, (outcome.fails_at, Some(at)));
         html! {
             <li>
                 <div><b>{&outcome.words}</b><p class="doc">{outcome.details()}</p></div>
-                <SmallButton {label} onclick={open(store, &outcome.text, lane, outcome.fails_at.or(Some(at)))}>
-                    {"Open"}
-                </SmallButton>
+                <SmallButton {label} {onclick}>{"Open"}</SmallButton>
             </li>
         }
     };
@@ -120,7 +120,12 @@ fn faults(store: &Store, lane: usize, at: Time, all: &[Outcome], verdict: Verdic
 }
 
 /// Opens a run where it fails or has its fault, or else plays it. The browser's Back returns to the user's text.
-fn open(store: &Store, text: &str, lane: usize, at: Option<Time>) -> Callback<MouseEvent> {
+fn open(
+    store: &Store,
+    text: &str,
+    lane: usize,
+    (fails_at, fault_at): (Option<Time>, Option<Time>),
+) -> Callback<MouseEvent> {
     let (store, text) = (store.clone(), text.to_string());
     Callback::from(move |_| {
         store.send(Command::OpenText(text.clone()));
@@ -131,7 +136,10 @@ fn open(store: &Store, text: &str, lane: usize, at: Option<Time>) -> Callback<Mo
         browser::later(0.0, || {
             browser::window().iter().for_each(|it| it.scroll_to_with_x_and_y(0.0, 0.0))
         });
-        match at {
+        if fails_at.is_some() {
+            store.send(Command::Notify(FAILS_HERE.to_string(), false));
+        }
+        match fails_at.or(fault_at) {
             Some(at) => store.send(Command::SeekTime(at)),
             None if store.page().reduced_motion => {}
             None => store.send(Command::Watch),

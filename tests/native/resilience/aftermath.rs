@@ -37,6 +37,41 @@ fn the_answer_does_not_depend_on_until() {
 }
 
 #[test]
+fn until_does_not_decide_what_is_a_goal() {
+    let faults = |until| {
+        let json = tried(&format!(
+            "service Api replicas=2 workers=2 time=40ms\ncall Users > Api\nat 0s load 30/s
+expect at 10s load.p99 < 100ms\nexpect at end load.p50 < 1s\nuntil {until}"
+        ));
+        faults(&json).to_vec()
+    };
+    assert_eq!(faults("10s"), faults("12s"));
+}
+
+/// Until two health checks have failed, a third of 10 requests a second fails: about 2 % in 30 s.
+#[test]
+fn a_narrow_escape_is_tried_with_other_seeds() {
+    let lines =
+        "design\nnetwork delay=0.5ms\nbalancer LB\nservice Api replicas=3 workers=8 time=20ms
+database DB replicas=1 reads=primary\ncall Users > LB\ncall LB > Api\ncall Api > DB
+at 0s load 10/s\nexpect at end load.errors < 2%";
+    let (json, _) = answer("single-faults", lines, &[]);
+    let fault = about(&json, "Api-1");
+    assert!(text(&fault["goals"][0]["value"]).contains("with seed"), "{fault}");
+    assert_eq!(fault["verdict"], "breaks");
+
+    // With this seed only 3 requests fail, of 7 that may.
+    let few = "design\nseed 9\nnetwork delay=0.5ms\nbalancer LB\nservice Web replicas=4 time=15ms
+call Users > LB\ncall LB > Web\nat 0s load 12/s\nexpect at end load.errors < 2%";
+    let (json, _) = answer("single-faults", few, &[]);
+    let fault = about(&json, "Web-1");
+    assert!(
+        fault["verdict"] == "breaks" || fault["remarks"].to_string().contains("narrowly"),
+        "{fault}"
+    );
+}
+
+#[test]
 fn an_outage_lasts_as_long_as_its_failover() {
     let json = tried(FAILOVER);
     let (primary, state) = (about(&json, "Db-1"), &about(&json, "Db-1")["aftermath"]);

@@ -339,3 +339,12 @@ fn a_bound_is_a_goal_whatever_its_time() {
         assert!(rate(&found["holds"]) > 80.0, "{expect}: {found}");
     }
 }
+
+/// The database needs 20 s for the 200 keys, and meanwhile each is asked for several times.
+#[test]
+fn a_cold_start_is_named_although_keys_miss_more_than_once() {
+    let lines = "request read\nservice App workers=200 time=1ms\ncache Cache ttl=15m
+database Orders connections=1 time=100ms\ncall Users > App\ncall App > Orders cache=Cache";
+    let found = found(&format!("{DESIGN}\n{lines}\nat 0s load 5/s keys=200\n{ERRORS}"), &[]);
+    assert!(found["remarks"].to_string().contains("after a cold start"), "{}", found["remarks"]);
+}

@@ -131,3 +131,13 @@ call Users > Db\n{ERRORS}"
     assert_eq!(broken(&found["breaks"]["goals"]), ["no backlog keeps growing"]);
     assert!(text(&found["cause"]["words"]).starts_with("Db-2 (replica) falls behind"), "{found}");
 }
+
+/// One request in a thousand blocks its worker for 17 s or more, so some seeds run out of workers early.
+#[test]
+fn the_margin_covers_a_lucky_seed() {
+    let found = found(&format!(
+        "service App workers=4 time=1.4ms p99=1.6s queue=0\ncall Users > App retries=2\n{ERRORS}"
+    ));
+    assert!(found["remarks"].to_string().contains("Chance matters here"), "{found}");
+    assert!(found["measured"]["margin_percent"].as_u64() >= Some(20), "{found}");
+}

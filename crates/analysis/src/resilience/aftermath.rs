@@ -64,6 +64,8 @@ pub struct Judged {
     pub goals: Vec<Standing>,
     /// True if the lasting state keeps all goals.
     pub is_well: bool,
+    /// True if another seed could well break one: a value is near its bound, or a node is saturated.
+    pub is_narrow: bool,
     /// `None` without a load.
     pub aftermath: Option<Aftermath>,
     /// The lasting state, to compare other runs with.
@@ -93,6 +95,7 @@ impl Plan {
         let mut lasting = Period::begin(trial, usual.bad_seconds);
         trial.finish(report).await;
         let watched = whole_run_goals(trial, &after);
+        let requests = after.meter(trial).total(Metric::Arrived).unwrap_or(0);
 
         // A cache stands in for a lost part only until its values expire.
         let ttl = trial.design.as_ref().and_then(|it| hidden::covering_ttl(&*trial.run, it));
@@ -107,6 +110,11 @@ impl Plan {
             trial.finish(report).await;
         }
 
+        let is_narrow = |standing: &Standing| {
+            let goal = trial.goals.iter().find(|it| Some(it.expect()) == standing.expect);
+            goal.zip(standing.number).is_some_and(|(goal, value)| goal.is_narrow(value, requests))
+        };
+        let is_narrow = watched.iter().any(is_narrow) || cause::Usage::of(trial).is_saturated();
         let state = lasting.standings(trial);
         let mut goals = state.clone();
         for standing in watched {
@@ -125,6 +133,7 @@ impl Plan {
         };
         Judged {
             is_well: !any_broken(&state),
+            is_narrow,
             aftermath: Aftermath::of(trial, [&after, &lasting], own, usual),
             state: own,
             text: lasting.text(trial, &goals, self.settled),

@@ -11,6 +11,7 @@ use super::study::{BURST, Study};
 use super::sustained::{self, Sustained};
 use super::trial::{Progress, Trial};
 use super::words::{show_rate, show_share, show_time};
+use interleave_model::types::{SECOND, Time};
 use interleave_sim::load::MAX_RATE;
 
 /// The least and the most seeds. Runs with few events are cheap, and vary more.
@@ -19,8 +20,12 @@ const SEEDS: (u64, u64) = (3, 8);
 const SEEDS_EVENTS: u64 = 2_000_000;
 /// The per cent by which the burst of the second seed exceeds the rate.
 const BURST_PERCENT: u32 = 25;
-/// The per cent by which the answer stays below the highest rate that all seeds have kept.
-const HEADROOM: u32 = 3;
+/// The per cent by which the answer stays below the highest rate that all seeds have kept: usually, and
+/// if the runs are so [`SHORT`] that they miss rare failures.
+const HEADROOM: (u32, u32) = (3, 5);
+const SHORT: Time = 30 * SECOND;
+/// The per cent above the answer at which no seed should keep the goals.
+const BEYOND: u32 = 20;
 /// The least margin of an answer, in per cent.
 const MARGIN: u32 = 5;
 
@@ -39,6 +44,8 @@ pub struct Confirmation<'a> {
     /// The latest run with the text's own seed that has kept them.
     own: Option<Sustained>,
     has_burst: bool,
+    /// The highest rate that any seed has kept, if that is well above the answer.
+    luckiest: u32,
 }
 
 impl<'a> Confirmation<'a> {
@@ -59,6 +66,7 @@ impl<'a> Confirmation<'a> {
             lowest,
             own,
             has_burst: false,
+            luckiest: 0,
         }
     }
 
@@ -71,6 +79,10 @@ impl<'a> Confirmation<'a> {
         let own = self.own.take().filter(|_| seeds > 0);
         if let Some(Sustained { trial, tried, .. }) = &own {
             self.limit.hold(trial, tried.clone());
+            // Runs that are cheap enough for more seeds have few requests, and so vary the most.
+            if seeds > SEEDS.0 && self.lowest.is_some() {
+                self.find_luckiest(tried.rate, seeds, most).await?;
+            }
         }
         match self.lowest.take() {
             Some(mut lowest) => {
@@ -92,6 +104,12 @@ impl<'a> Confirmation<'a> {
                 self.limit.measured = own.as_ref().map(|it| self.measured(it, seeds));
             }
         }
+        self.limit.remarks.extend((self.luckiest > 0).then(|| {
+            format!(
+                "Chance matters here: another seed keeps the goals at {}.",
+                show_rate(self.luckiest)
+            )
+        }));
         self.limit.runs += estimate.runs;
         let below = estimate.breaks_below.iter().filter(|it| Some(**it) < self.limit.rate());
         self.limit.breaks_below = below.copied().collect();
@@ -159,12 +177,33 @@ impl<'a> Confirmation<'a> {
         Ok(held)
     }
 
+    /// Raises the rate beyond the answer in steps, for as long as one of the seeds without a burst keeps it.
+    async fn find_luckiest(&mut self, answer: u32, seeds: u64, most: u32) -> Result<(), String> {
+        for nth in 2..seeds {
+            let study = self.study.with_seed(nth)?;
+            while let rate = beyond(answer.max(self.luckiest))
+                && rate <= most
+            {
+                let trial = Trial::new(study.at_rate(rate, None)?, self.lane, self.ignored)?;
+                let report = self.progress(format!("Measuring the margin at {}.", show_rate(rate)));
+                self.limit.runs += 1;
+                if !Sustained::play(trial, rate, false, &report).await.holds() {
+                    break;
+                }
+                self.luckiest = rate;
+            }
+        }
+        Ok(())
+    }
+
     /// A round rate a little below one that has held, unless none has broken. A required one stays.
     fn with_headroom(&self, rate: u32) -> u32 {
         if self.lowest.is_none() {
             return rate;
         }
-        let lower = rate - (rate * HEADROOM + 50) / 100;
+        let is_short = self.own.as_ref().is_some_and(|it| it.trial.scenario.until < SHORT);
+        let percent = if is_short { HEADROOM.1 } else { HEADROOM.0 };
+        let lower = rate - (rate * percent + 50) / 100;
         let round = if lower >= 500 { lower / 10 * 10 } else { lower };
         round.max(self.required.filter(|it| *it <= rate).unwrap_or(0))
     }
@@ -178,9 +217,9 @@ impl<'a> Confirmation<'a> {
             return Measured { seeds: 0, length_us, burst, margin_percent: 0, words };
         }
         let rate = run.tried.rate;
-        let gap =
-            self.limit.breaks.as_ref().map_or(0, |it| ((it.rate - rate) * 100).div_ceil(rate));
-        let margin_percent = gap.max(MARGIN);
+        let farthest =
+            self.limit.breaks.as_ref().map_or(rate, |it| it.rate).max(beyond(self.luckiest));
+        let margin_percent = ((farthest - rate) * 100).div_ceil(rate).max(MARGIN);
         let how = match run.trial.steady_from {
             None => ", as written".to_string(),
             Some(_) if burst => format!(", one of them after {}", burst_words()),
@@ -213,9 +252,10 @@ impl<'a> Confirmation<'a> {
         self.limit.runs += 1;
         if let Some((errors, after)) = sustained::collapse(trial, &report).await {
             self.limit.remarks.push(format!(
-                "This rate does not recover from a burst of {burst} for {length}: {} later, {} of the \
-                 requests still fail. Shorter queues or fewer retries keep servers from working for \
+                "At {}, the system does not recover from a burst of {burst} for {length}: {} later, {} of \
+                 the requests still fail. Shorter queues or fewer retries keep servers from working for \
                  callers that have given up.",
+                show_rate(tried.rate),
                 show_time(after),
                 show_share(errors)
             ));
@@ -227,6 +267,10 @@ impl<'a> Confirmation<'a> {
         let report = self.report;
         move |percent| report(Progress { doing: doing.clone(), known: String::new(), percent })
     }
+}
+
+fn beyond(rate: u32) -> u32 {
+    rate + (rate * BEYOND).div_ceil(100)
 }
 
 fn burst_words() -> String {

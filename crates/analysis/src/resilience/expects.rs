@@ -73,9 +73,9 @@ fn written(
     script: Script,
     notes: &mut Vec<String>,
 ) -> Vec<Goal> {
-    let (plain, mut goals, mut left_out) = (Goal::all(lane), Vec::new(), Vec::new());
+    let (mut goals, mut left_out) = (Vec::new(), Vec::new());
     for expect in expects {
-        let extended = script.is_uniform.then(|| up_to_the_end(expect, lane, &plain)).flatten();
+        let extended = script.is_uniform.then(|| up_to_the_end(expect, lane)).flatten();
         if let Some(goal) = &extended {
             let (line, words) = (expect.line, goal.expect());
             notes.push(format!("The runs have other lengths, so line {line} counts as `{words}`."));
@@ -96,18 +96,14 @@ fn written(
     goals
 }
 
-/// The goal of a line whose time is before the end: a bound for a period, or the only word on latency
-/// or errors, which a default goal would otherwise replace.
-fn up_to_the_end(expect: &Expect, lane: &Scenario, plain: &[Goal]) -> Option<Goal> {
+/// The goal of a line whose time is before the end: a bound for a period, or on the load at one moment.
+fn up_to_the_end(expect: &Expect, lane: &Scenario) -> Option<Goal> {
     if let Some(Goal::Bound(mut bound)) = Goal::of(expect, lane) {
         bound.to.take()?;
         return Some(Goal::Bound(bound));
     }
     let Expectation::Fact(When::At(at), Fact::Load(fact)) = &expect.what else { return None };
-    let goal = Goal::at_end(fact).filter(|_| *at < lane.until)?;
-    let has_subject =
-        |it: &Goal| it.bounds_latency() == goal.bounds_latency() && it.load().is_some();
-    (!plain.iter().any(has_subject)).then_some(goal)
+    Goal::at_end(fact).filter(|_| *at < lane.until)
 }
 
 fn without_load(lane: &Scenario, is_search: bool) -> String {

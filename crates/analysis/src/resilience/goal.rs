@@ -236,6 +236,19 @@ impl Goal {
         value * 2 <= bound * 3 && (is_extreme || bound * 2 <= value * 3)
     }
 
+    /// Returns true if a value that keeps the goal in so many `requests` has four fifths of the latency
+    /// that it allows, or half of the failures, or is within three standard deviations of them.
+    pub(super) fn is_narrow(&self, value: u64, requests: u64) -> bool {
+        let Some(fact) = self.load() else { return false };
+        let shares = match fact.metric {
+            metric if metric.is_latency() => return 5 * value > 4 * fact.value,
+            Metric::Answered => [WHOLE - value, WHOLE - fact.value],
+            _ => [value, fact.value],
+        };
+        let [failed, allowed] = shares.map(|share| (share * requests).div_ceil(WHOLE));
+        failed > 0 && failed + failed.max(3 * (failed + 1).isqrt()) >= allowed
+    }
+
     /// Returns true if a bound on the whole run cannot hold once so many `requests` have arrived.
     pub fn is_out_of_reach(&self, meter: &Meter, requests: u64) -> bool {
         let Goal::Load(LoadFact { metric, recent: false, op, value, .. }) = *self else {
@@ -288,7 +301,12 @@ impl Standing {
 
     /// Its sign.
     pub fn sign(&self) -> &'static str {
-        self.holds.map_or("○", |holds| if holds { "✓" } else { "✗" })
+        self.outcome().map_or("○", |holds| if holds { "✓" } else { "✗" })
+    }
+
+    /// Whether it is met or broken. One that is not guaranteed is never met.
+    pub fn outcome(&self) -> Option<bool> {
+        self.holds.filter(|holds| !holds || self.not_guaranteed.is_none())
     }
 }
 

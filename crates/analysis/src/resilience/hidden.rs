@@ -118,12 +118,18 @@ pub fn failed_calls(run: &dyn Session, design: &Blueprint) -> Vec<String> {
     design.parts.iter().filter_map(clause).collect()
 }
 
-/// A cache before a part that has never been full, and that has mostly missed keys for the first time.
-pub fn cold_cache<'a>(run: &dyn Session, design: &'a Blueprint, part: usize) -> Option<&'a Part> {
+/// A cache before a part that has never been full, and that has mostly missed keys for the first time,
+/// or whose run `fails_early`, while the load still rises.
+pub fn cold_cache<'a>(
+    run: &dyn Session,
+    design: &'a Blueprint,
+    part: usize,
+    fails_early: bool,
+) -> Option<&'a Part> {
     design.caches_before(part).find(|cache| {
         let [keys, misses, evictions] =
             ["keys", "misses", "evictions"].map(|field| total(run, cache, field));
-        evictions == 0 && 2 * keys > misses
+        evictions == 0 && (2 * keys > misses || fails_early)
     })
 }
 

@@ -124,8 +124,7 @@ impl Limit {
         let with_room = trial.design.as_ref().filter(|_| !Usage::of(trial).is_saturated());
         if let Some(cache) = cold_cache(trial, &cause) {
             self.remarks.push(format!(
-                "This is the limit after a cold start: most misses of {cache} were the first of their \
-                 key. With a warm cache it is higher."
+                "This is the limit after a cold start, while {cache} fills. With a warm cache it is higher."
             ));
         } else if let Some(words) = with_room.and_then(|it| hidden::stampede(&*trial.run, it)) {
             self.remarks.push(words);
@@ -160,7 +159,10 @@ fn cause_of(trial: &Trial) -> Cause {
 /// The name of a cache that has been filling before the part which limits a run.
 fn cold_cache<'a>(trial: &'a Trial, cause: &Cause) -> Option<&'a str> {
     let design = trial.design.as_ref()?;
-    Some(&hidden::cold_cache(&*trial.run, design, design.find(cause.part.as_ref()?)?)?.name)
+    let part = design.find(cause.part.as_ref()?)?;
+    let fails_early =
+        trial.record.first_bad_second().is_some_and(|at| Some(at) < trial.steady_from);
+    Some(&hidden::cold_cache(&*trial.run, design, part, fails_early)?.name)
 }
 
 /// Returns true if a design needs time to reach its capacity.

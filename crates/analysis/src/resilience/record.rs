@@ -67,6 +67,11 @@ impl Record {
         self.breaches.iter().flatten().map(|(at, _)| *at).min()
     }
 
+    /// The end of the first second that has broken a goal about the load.
+    pub fn first_bad_second(&self) -> Option<Time> {
+        self.seconds(0).find(|(_, broken)| !broken.is_empty()).map(|(end, _)| end)
+    }
+
     /// The end of each second after a time, with the goals that this second breaks.
     pub fn seconds(&self, from: Time) -> impl Iterator<Item = (Time, &[usize])> {
         let all = (1..).zip(&self.seconds).map(|(nth, it)| (nth * SECOND, &it.broken[..]));

@@ -13,6 +13,8 @@ use interleave_model::types::Time;
 
 /// The further seeds with which a failover may break a goal that the design does not guarantee.
 const FURTHER_SEEDS: u64 = 12;
+/// The further seeds for a fault that is survived narrowly.
+const NARROW_SEEDS: u64 = 4;
 
 /// One run of a study without a fault, and the faults to try in it.
 pub struct Baseline {
@@ -107,7 +109,16 @@ impl Baseline {
         fault: &Fault,
         report: &dyn Fn(u32),
     ) -> Result<Outcome, String> {
-        let mut outcome = self.judge(fault, self.start(study, fault)?, report).await;
+        let (mut outcome, is_narrow) = self.judge(fault, self.start(study, fault)?, report).await;
+        if outcome.verdict == Verdict::Survived && is_narrow {
+            for nth in 1..=NARROW_SEEDS {
+                let other = self.with_seed(&study.with_seed(nth)?, fault, report).await?;
+                if other.verdict == Verdict::Breaks {
+                    return Ok(other);
+                }
+            }
+            outcome.remarks.push(format!("narrowly, but with all {} seeds", NARROW_SEEDS + 1));
+        }
         let uncertain = outcome.goals.iter().filter(|it| it.not_guaranteed.is_some());
         let uncertain = Vec::from_iter(uncertain.map(Standing::words));
         if outcome.verdict != Verdict::Survived || !fault.hits_primary || uncertain.is_empty() {
@@ -119,14 +130,26 @@ impl Baseline {
             let mut trial = self.start(&study, fault)?;
             trial.finish(report).await;
             if trial.first_violation() >= Some(self.at) {
-                let mut other = self.judge(fault, self.start(&study, fault)?, report).await;
-                for goal in other.goals.iter_mut().filter(|it| it.is_broken()) {
-                    goal.value += &format!(", with seed {}", trial.scenario.setup.seed);
-                }
-                return Ok(other);
+                return self.with_seed(&study, fault, report).await;
             }
         }
         outcome.remarks.extend(uncertain);
+        Ok(outcome)
+    }
+
+    /// The outcome in a study with another seed, which its broken goals name.
+    async fn with_seed(
+        &self,
+        study: &Study,
+        fault: &Fault,
+        report: &dyn Fn(u32),
+    ) -> Result<Outcome, String> {
+        let trial = self.start(study, fault)?;
+        let seed = trial.scenario.setup.seed;
+        let (mut outcome, _) = self.judge(fault, trial, report).await;
+        for goal in outcome.goals.iter_mut().filter(|it| it.is_broken()) {
+            goal.value += &format!(", with seed {seed}");
+        }
         Ok(outcome)
     }
 
@@ -135,8 +158,14 @@ impl Baseline {
         Trial::new((text, Some(self.at)), self.lane, &self.ignored)
     }
 
-    async fn judge(&self, fault: &Fault, mut trial: Trial, report: &dyn Fn(u32)) -> Outcome {
-        let Judged { goals, is_well, aftermath, text, .. } =
+    /// Returns the outcome, and true if it is [narrow](Judged::is_narrow).
+    async fn judge(
+        &self,
+        fault: &Fault,
+        mut trial: Trial,
+        report: &dyn Fn(u32),
+    ) -> (Outcome, bool) {
+        let Judged { goals, is_well, is_narrow, aftermath, text, .. } =
             self.plan.judge(&mut trial, self.usual, report).await;
         let mut remarks = hidden::breaches(&*trial.run);
         remarks.retain(|it| !self.breaches.contains(it));
@@ -146,10 +175,9 @@ impl Baseline {
             true => Verdict::Breaks,
             false => Verdict::Survived,
         };
-        // A failure that follows the fault closely is best seen from the fault on.
         let fails_at =
-            Some(trial.failure_time(&goals)).filter(|it| *it > self.at + self.plan.times.reaction);
-        Outcome {
+            (verdict == Verdict::Breaks).then(|| trial.failure_time(&goals).max(self.at));
+        let outcome = Outcome {
             name: fault.name.clone(),
             part: fault.part.clone(),
             kind: fault.kind.to_string(),
@@ -159,9 +187,10 @@ impl Baseline {
             has_recovered: verdict == Verdict::Breaks && is_well,
             aftermath: aftermath.filter(|_| verdict != Verdict::Undecided),
             remarks,
-            fails_at: (verdict == Verdict::Breaks).then(|| fails_at.unwrap_or(self.at)),
+            fails_at,
             text,
-        }
+        };
+        (outcome, is_narrow)
     }
 
     /// Says how the faults are judged, what is broken without them, and what no run can guarantee.
@@ -212,7 +241,8 @@ impl Outcome {
             return "the run is too large for the simulation".to_string();
         }
         let broken = self.goals.iter().filter(|it| it.is_broken());
-        let mut parts = Vec::from_iter(broken.map(Standing::words));
+        let mut parts =
+            Vec::from_iter(broken.map(|it| format!("{} (broken: {})", it.goal, it.value)));
         parts.extend(self.has_recovered.then(|| "recovers".to_string()));
         parts.extend(self.aftermath.iter().map(Aftermath::words));
         parts.extend(self.remarks.iter().filter(|_| self.verdict == Verdict::Survived).cloned());
