@@ -18,8 +18,9 @@ use interleave_sim::load::MAX_RATE;
 const SEEDS: (u64, u64) = (3, 8);
 /// The events of all seeds at one rate, if there are more seeds than the least.
 const SEEDS_EVENTS: u64 = 2_000_000;
-/// The per cent by which the burst of the second seed exceeds the rate.
-const BURST_PERCENT: u32 = 25;
+/// The per cent by which the burst of the second seed exceeds the rate. A system that never gets over
+/// an overload loses that much of its answer, so it must stay well below [`BEYOND`].
+const BURST_PERCENT: u32 = 10;
 /// The per cent by which the answer stays below the highest rate that all seeds have kept: usually, and
 /// if the runs are so [`SHORT`] that they miss rare failures.
 const HEADROOM: (u32, u32) = (3, 5);
