@@ -5,7 +5,7 @@
 //
 // - Two rounds of `-Oz`. The second removes what the first has made unnecessary.
 // - The first KiB of memory counts as unused, so that additions become offsets of loads. It is the far end of the stack.
-// - The main program gets its control flow rebuilt first. That saves half a per cent, and takes too long for all parts.
+// - The control flow is rebuilt first. That saves up to half a per cent.
 // - No inlining of large functions, and no `local-cse`. Both save bytes, but the result compresses worse.
 // - Functions in the order of their names. Instances of a generic function compress better next to each other.
 
@@ -19,7 +19,6 @@ import { promisify } from 'node:util';
 const OLDEST = 121;
 const INLINE_MAX = 20;
 const SKIPPED_PASS = 'local-cse';
-const MAIN = 'interleave_bg.wasm';
 const FIRST_PASSES = ['flatten', 'rereloop'];
 const LAST_PASSES = ['reorder-functions-by-name', 'strip-producers'];
 
@@ -51,7 +50,7 @@ async function optimizeNatively(files) {
   const waiting = files.toSorted((one, other) => Number(sizes.get(other)) - Number(sizes.get(one))).values();
   const work = async () => {
     for (const file of waiting) {
-      const first = file.endsWith(MAIN) ? FIRST_PASSES.map((pass) => `--${pass}`) : [];
+      const first = FIRST_PASSES.map((pass) => `--${pass}`);
       await promisify(execFile)('wasm-opt', [...first, ...options, file, '-o', file], { env });
     }
   };
@@ -71,7 +70,7 @@ async function optimizeInNode(files) {
   binaryen.addPassToSkip(SKIPPED_PASS);
   for (const file of files) {
     const module = binaryen.readBinary(readFileSync(file));
-    if (file.endsWith(MAIN)) module.runPasses(FIRST_PASSES);
+    module.runPasses(FIRST_PASSES);
     module.optimize();
     module.optimize();
     module.runPasses(LAST_PASSES);

@@ -11,9 +11,6 @@ import { transformSync } from 'esbuild';
 /** A chunk of more bytes than this is a file of its own, if several published parts need it. */
 const LARGE = 12_000;
 
-/** So is one whose copies would have more bytes together. */
-const COPIES_MAX = 60_000;
-
 /** The part that only the build runs. */
 export const UNPUBLISHED = 'site';
 
@@ -38,10 +35,8 @@ export function packParts(folder) {
   const path = (/** @type {string} */ name) => join(folder, `${name}.wasm`);
   const parts = chunksOfParts(folder);
   const uses = [...parts].flatMap(([name, chunks]) => (name === UNPUBLISHED ? [] : chunks));
-  const isFile = (/** @type {string} */ chunk) => {
-    const [size, copies] = [statSync(path(chunk)).size, uses.filter((other) => other === chunk).length];
-    return copies > 1 && (size > LARGE || size * copies > COPIES_MAX);
-  };
+  const isFile = (/** @type {string} */ chunk) =>
+    statSync(path(chunk)).size > LARGE && uses.indexOf(chunk) !== uses.lastIndexOf(chunk);
   const small = new Set([...parts.values()].flat().filter((chunk) => !isFile(chunk)));
 
   let loader = readFileSync(new URL('../static/parts.js', import.meta.url), 'utf8');
