@@ -89,3 +89,12 @@ fn pieces_grow_while_their_link_has_room() {
 at 26s crash n2\nat 27s load 10/s\nexpect at end load.recent.answered > 0\nuntil 30s",
     );
 }
+
+/// A message with 32 transactions would need 283 ms, and the follower waits for 250 ms.
+#[test]
+fn a_piece_of_a_history_arrives_in_time_on_a_slow_link() {
+    super::check(
+        "zab\nat 0s bandwidth 6kB/s\nat 1s load 5/s\nat 10s crash n1\nat 50s load off\nat 55s restart n1
+expect at end n1.phase = broadcast\nexpect at end n1.delivered > 200\nuntil 100s",
+    );
+}

@@ -197,6 +197,9 @@ impl MultiPaxos {
             let is_due = overdue && (!is_crowded || slot == last || slot < last_chosen);
             let missing = cx.others().filter(|&node| is_due && accepted & bit(node) == 0);
             for to in missing {
+                if cx.is_congested(to) {
+                    continue;
+                }
                 cx.report(Note::AcceptRepeated, || [slot.into(), to.into()]);
                 let command = command.clone();
                 cx.send(to, Msg::Accept(Accept { ballot, slot, command, chosen }));

@@ -43,7 +43,8 @@
 //! - If the number n of replicas is not 3f + 1, a quorum is more than (n + f) / 2.
 //! - Backups accept a null request at any time, not only in a new view. It has no effect.
 //! - The timeout doubles only up to a limit. Progress needs delays below that limit.
-//! - A primary that gets many other requests executed has up to eight timeouts for the oldest one.
+//! - A primary that gets many other requests executed has up to eight timeouts for the oldest one. A backup
+//!   whose links are congested waits as long.
 //! - A replica keeps its whole state on stable storage, and each step is atomic.
 //! - The optimizations of §5: authenticators, tentative execution and read-only requests.
 //!
@@ -443,6 +444,15 @@ impl Pbft {
 
 /// Says why even a run without faults is not calm.
 fn caution(params: &Params, demand: Demand) -> Option<String> {
+    if demand.network.loss_ppm > 0
+        && let Some(warning) = warnings::unless_longer(
+            (Param::TIMEOUT.name, Param::TIMEOUT.get(params)),
+            ("three times `status`", 3 * Param::STATUS.get(params)),
+            "lost messages cause view changes before they are repeated",
+        )
+    {
+        return Some(warning);
+    }
     // A request and its replies are five messages in a row, and it may wait for an earlier one.
     let time = (Param::RETRY.name, Param::RETRY.get(params));
     warnings::unless_longer(

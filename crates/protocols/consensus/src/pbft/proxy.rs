@@ -143,7 +143,8 @@ impl Pbft {
         }
         let (request, sent, now) = (call.request.clone(), call.sent, cx.monotonic());
         let is_due = proxy.open() <= FEW as usize || proxy.round_trips.is_overdue(sent, now);
-        if is_due && proxy.may_broadcast(client) {
+        let is_queued = cx.others().all(|replica| cx.is_congested(replica));
+        if is_due && !is_queued && proxy.may_broadcast(client) {
             proxy.calls.entry(client).and_modify(|call| call.sent = Sent::again(now));
             cx.report(Note::RequestBroadcast, || [client.into()]);
             cx.broadcast(&Msg::Submit(request));

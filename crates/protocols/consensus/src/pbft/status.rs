@@ -30,6 +30,9 @@ impl Pbft {
         cx: &mut Cx<'_, Pbft>,
     ) {
         self.note_checkpoint(replica, from, executed);
+        if cx.is_congested(from) {
+            return;
+        }
         let replica = &*replica;
         let mut send = |msg| self.send(replica, from, msg, cx);
         // Under a backlog, a replica that advances has its next messages in a queue, and has not lost them.

@@ -54,7 +54,9 @@ impl Pbft {
     fn reprieve(&self, replica: &mut Replica, cx: &mut Cx<'_, Pbft>) -> bool {
         let executed = replica.log.len() - *replica.timed_from;
         let has_backlog = executed + replica.pending.len() as u64 > FEW + 1;
-        let is_busy = replica.is_active && executed > 0 && has_backlog;
+        // If its own votes are still queued, the delay is not the primary's fault.
+        let is_congested = cx.others().any(|to| cx.is_congested(to));
+        let is_busy = replica.is_active && (executed > 0 && has_backlog || is_congested);
         let oldest = replica.pending.first().cloned();
         let Some(oldest) = oldest.filter(|_| is_busy && *replica.reprieves < REPRIEVES_MAX) else {
             return false;

@@ -110,7 +110,8 @@ impl Zab {
         let overdue = std::mem::replace(&mut leader.overdue, last.counter);
         for (&follower, link) in &mut leader.links {
             let Some(counter) = link.stored else { continue };
-            let is_queued = std::mem::take(&mut link.has_advanced) && last.counter > counter + FEW;
+            let is_queued = std::mem::take(&mut link.has_advanced) && last.counter > counter + FEW
+                || cx.is_congested(follower);
             if std::mem::take(&mut link.has_answered) && counter < overdue && !is_queued {
                 let stored = Zxid { counter, ..last };
                 repeat_proposals((follower, link), &state.history, stored, cx);

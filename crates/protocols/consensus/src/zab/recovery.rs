@@ -196,7 +196,8 @@ fn send_history(
     cx: &mut Cx<'_, Zab>,
 ) {
     let shared = whole.count_to(known);
-    let history = whole.prefix(shared + link.pieces.size());
+    // Unlike proposals, this is a single message, and the follower's timeout runs until all of it has come.
+    let history = whole.prefix(shared + link.pieces.size() / 2);
     if history.len() - shared <= FEW || link.takes_piece(known, history.last()) {
         let is_partial = history.len() < whole.count_to(Zxid { epoch, counter: 0 });
         cx.send(follower, Msg::NewLeader { epoch, history, known, is_partial });

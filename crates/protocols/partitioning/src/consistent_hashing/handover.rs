@@ -152,7 +152,7 @@ impl ConsistentHashing {
     /// Sends again the chunks that were not answered since the timer last went off.
     pub(super) fn transfer_again(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         for place in 0..state.outboxes.len() {
-            if state.outboxes[place].waited {
+            if state.outboxes[place].waited && !cx.is_congested(state.outboxes[place].to) {
                 self.transfer(state, place, cx);
             }
             state.outboxes[place].waited = true;

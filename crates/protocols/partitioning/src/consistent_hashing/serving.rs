@@ -106,6 +106,7 @@ impl ConsistentHashing {
             pending.timeouts.add();
             if std::mem::replace(&mut pending.waited, true)
                 && (is_light || state.round_trips.is_overdue(pending.sent, now))
+                && !nodes(pending.missing).into_iter().any(|to| cx.is_congested(to))
                 && state.budget.allows(ahead)
             {
                 pending.sent = Sent::again(now);

@@ -423,7 +423,11 @@ impl State {
         let open = self.running.len();
         for (ahead, operation) in self.running.iter_mut().enumerate() {
             operation.timeouts.add();
-            if !std::mem::take(&mut operation.is_fresh) && self.budget.allows_among(ahead, open) {
+            let is_queued = cx.others().all(|to| cx.is_congested(to));
+            if !std::mem::take(&mut operation.is_fresh)
+                && !is_queued
+                && self.budget.allows_among(ahead, open)
+            {
                 operation.send(cx);
             }
         }

@@ -16,8 +16,11 @@ use crate::machine::trace::{CUT, Stamp};
 use crate::machine::truth::Truth;
 use crate::machine::users;
 use crate::machine::world::{Record, World};
-use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
 use interleave_model::view::Value;
+
+/// A link is congested if it needs longer than this for what waits at its sender.
+const CONGESTION: Time = 20 * MILLISECOND;
 
 /// An effect of a handler. Adapters that run a protocol without a cluster get a list of them.
 #[derive(Clone)]
@@ -176,6 +179,16 @@ impl<'a, P: Protocol> Cx<'a, P> {
                 sink.send((self.me, to), kind, Packet::Message(msg));
             }
             Destination::List { effects, .. } => effects.push(Effect::Send(to, msg)),
+        }
+    }
+
+    /// Returns true if messages to a server are queued at this node for lack of bandwidth, as a full
+    /// socket buffer would show. A repetition would then only wait behind its original.
+    #[doc(hidden)]
+    pub fn is_congested(&self, to: NodeId) -> bool {
+        match &self.way {
+            Destination::Cluster(sink) => sink.world.core.backlog(self.me, to) > CONGESTION,
+            Destination::List { .. } => false,
         }
     }
 

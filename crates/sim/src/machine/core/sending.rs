@@ -65,6 +65,13 @@ impl Core {
         (wire.free_at > self.now).then(|| (ends, wire.free_at - self.now))
     }
 
+    /// The time that one link needs to send what waits for it.
+    pub fn backlog(&self, from: NodeId, to: NodeId) -> Time {
+        let place = from.index() * self.nodes.len() + to.index();
+        let wire = self.limits.as_ref().and_then(|limits| limits.wires.get(place));
+        wire.map_or(0, |wire| wire.free_at.saturating_sub(self.now))
+    }
+
     /// Loses the messages that have not left a node.
     pub(super) fn lose_unsent(&mut self, node: NodeId) {
         let now = self.now;
