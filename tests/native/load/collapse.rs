@@ -103,6 +103,60 @@ fn the_repetitions_of_servers_do_not_keep_a_spike_alive() {
     }
 }
 
+/// At 10 kB/s, a few repetitions at each timeout would fill a link by themselves.
+#[test]
+fn servers_repeat_nothing_on_a_congested_link() {
+    for protocol in ["multi_paxos", "zab", "pbft", "consistent_hashing"] {
+        super::check(&format!(
+            "{protocol}\nclients timeout=2s retry=off\nat 0s bandwidth 10kB/s\nat 1s load 15/s
+at 10s load 200/s for=5s\nexpect at end load.recent.errors = 0
+expect at end load.recent.mean < 400ms\nuntil 120s"
+        ));
+    }
+}
+
+#[test]
+fn a_retry_storm_is_named_while_a_server_is_down_that_was_not_needed() {
+    let run = "raft\nat 0s bandwidth 10kB/s\nat 1s load 18/s\nat 5s crash leader
+at 25s load 200/s for=5s\nuntil 150s";
+    let warning = collapse(run).expect("a warning");
+    assert!(warning.contains("The cure is to retry later: `clients timeout=2s`, if"), "{warning}");
+    let cure = "clients timeout=2s\nexpect at end load.recent.errors = 0";
+    assert_eq!(collapse(&format!("{run}\n{cure}")), None);
+}
+
+#[test]
+fn users_that_stay_with_a_crashed_server_are_named() {
+    let run = "raft\nat 1s load 15/s\nat 5s crash leader\nuntil 20s";
+    let warning = collapse(&format!("{run}\nclients retry=off")).expect("a warning");
+    assert!(warning.contains("never turn to another server"), "{warning}");
+    assert_eq!(collapse(run), None);
+}
+
+/// The storm follows the leader, which changes so often that no server is busy for a whole second.
+#[test]
+fn a_retry_storm_that_moves_between_servers_is_named() {
+    let run = "multi_paxos nodes=3 clients=3 window=4 bundle=8\nseed 9248\nat 0s bandwidth 50kB/s
+at 0s serve all time=1.8ms\nat 4s load 94/s keys=1000\nat 114s crash all\nat 117s restart all
+until 132.999999s";
+    assert!(collapse(run).is_some_and(|it| it.contains("retry storm")));
+}
+
+#[test]
+fn pbft_keeps_its_primary_on_a_slow_link_and_warns_of_a_lossy_one() {
+    let head = "pbft\nclients timeout=2s retry=off";
+    super::check(&format!(
+        "{head}\nat 0s bandwidth 5kB/s\nat 1s load 8/s\nexpect at end load.errors < 1%\nuntil 600s"
+    ));
+    let lossy = format!(
+        "interleave 1\n{head}\nnetwork loss=2%\nat 0s bandwidth 20kB/s\nat 1s load 15/s\nat 5s crash n3
+until 60s\n"
+    );
+    assert!(warnings("check", &lossy)[0].starts_with("`timeout` (200ms) should be longer"));
+    let cured = lossy.replace("pbft", "pbft timeout=1s") + "expect at end load.errors < 10%\n";
+    assert_eq!(warnings("check", &cured), [""; 0]);
+}
+
 #[test]
 fn an_overload_without_a_known_cure_is_named_too() {
     let lines = "atomic_register\nat 0s bandwidth 15kB/s\nat 2s load 51/s keys=500

@@ -2,7 +2,7 @@
 
 use crate::Scenario;
 use interleave_catalog::Entry;
-use interleave_model::types::{MILLISECOND, SECOND, Span, Time};
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Span, Time};
 use interleave_sim::action::Action;
 use interleave_sim::info::ParamValue;
 use interleave_sim::load::{Load, Slowdown};
@@ -17,7 +17,7 @@ const RETRIES: &str = "retries";
 const SECONDS: u64 = 2;
 /// An overload counts as lasting if nothing has changed for so long.
 const LASTING: Time = 5 * SECOND;
-/// A server that works for so much of its time is saturated, in tenths of a per cent.
+/// A server is saturated if its queue overflows, or if it works for so many thousandths of its time.
 const BUSY: u32 = 950;
 /// A link that needs so long for what waits is saturated.
 const BACKLOG: Time = 100 * MILLISECOND;
@@ -31,6 +31,7 @@ struct Counts {
     end: Time,
     arrived: u64,
     attempts: u64,
+    served: u64,
     answered: u64,
     errors: u64,
     /// The sum of the latencies.
@@ -44,6 +45,7 @@ impl Counts {
             let sample = meter.sample(second);
             counts.arrived += sample.arrived;
             counts.attempts += sample.attempts;
+            counts.served += sample.served;
             counts.answered += sample.answered;
             counts.errors += sample.errors;
             counts.waited += sample.mean_and_max.map_or(0, |(mean, _)| mean * sample.answered);
@@ -81,7 +83,36 @@ pub fn warning(entry: &Entry, run: &dyn Session) -> Option<String> {
     let is_unfinished =
         entry.is_composed() && run.truth().is_none_or(|truth| truth.total(Metric::Answered) == 0);
     let overload = overload(entry, run).map(|(words, _)| words);
-    overload.or_else(|| beyond_repair(entry, run).filter(|_| !is_unfinished))
+    overload
+        .or_else(|| beyond_repair(entry, run).filter(|_| !is_unfinished))
+        .or_else(|| stranded_users(entry, run))
+}
+
+/// Explains why requests keep failing after a crash if users may not retry.
+fn stranded_users(entry: &Entry, run: &dyn Session) -> Option<String> {
+    let (setup, meter) = (run.setup(), run.truth()?.meter()?);
+    if entry.entrance.is_some() || !entry.allows_retries || setup.clients.retry {
+        return None;
+    }
+    // All users of a client begin with the same server, so at least about its share of the requests fails.
+    let now = Counts::before(meter, run.now());
+    let is_stranded = 2 * now.errors * u64::from(setup.params.clients) > now.arrived;
+    if !is_stranded
+        || last_change(setup, run.now()) + LASTING > run.now()
+        || saturated(run).is_some()
+    {
+        return None;
+    }
+    Some(format!(
+        "requests fail at the end while {} is down. With `retry=off`, users who ask it never turn to \
+         another server.",
+        run.cast().name(first_down(run)?)
+    ))
+}
+
+fn first_down(run: &dyn Session) -> Option<NodeId> {
+    let truth = run.truth()?;
+    run.names().servers().find(|node| !truth.is_absent(*node) && !run.node(*node).up)
 }
 
 /// The warnings of a scenario's runs. Of two runs, each begins with its title.
@@ -149,40 +180,54 @@ impl Cure {
     }
 }
 
-/// Describes an overload that sustains itself: all servers run, but one of them or a link is saturated
-/// at a rate that they have served before. The cure is `None` if no setting is known to end it.
+/// Describes an overload that sustains itself: a server or a link is saturated at a rate that was served
+/// before. The cure is `None` if no setting is known to end it.
 pub fn overload(entry: &Entry, run: &dyn Session) -> Option<(String, Option<Cure>)> {
     let (truth, setup, end) = (run.truth()?, run.setup(), run.now() / SLICE * SLICE);
     let is_well =
         |node| truth.is_absent(node) || run.node(node).up && truth.slowdown(node) == Slowdown::NONE;
-    let is_steady = run.names().servers().all(is_well) && last_change(setup, end) + LASTING <= end;
-    let saturated = saturated(run).filter(|_| is_steady)?;
+    let changed = last_change(setup, end);
+    let saturated = saturated(run).filter(|_| changed + LASTING <= end)?;
+    let impaired = run.names().servers().find(|node| !is_well(*node));
     let now = Counts::before(truth.meter()?, end);
     let usual = served_before(truth.meter()?, setup, end, now.arrived)?;
     let harm = now.harm(&usual);
 
     let can_retry = entry.entrance.is_some() || entry.allows_retries && setup.clients.retry;
-    if can_retry && now.tries() * 4 >= usual.tries() * 5 {
+    // If a fault leaves nobody to do the work, the retries are not to blame.
+    let is_outage = impaired.is_some() && now.served == 0;
+    if can_retry && !is_outage && now.tries() * 4 >= usual.tries() * 5 {
         let (harm, [now, usual]) =
             (harm?, [now.tries(), usual.tries()].map(|it| format!("{}.{}", it / 10, it % 10)));
         let cure = match entry.entrance {
+            // Only a retry takes a user past that server.
+            None if first_down(run).is_some() => {
+                let timeout = Span((2 * setup.clients.timeout).max(2 * SECOND));
+                &format!("to retry later: `clients timeout={timeout}`")
+            }
             None => "to wait instead of retrying: `clients timeout=2s retry=off`",
             Some(_) => "`retries=0`",
         };
+        let proviso = impaired.map_or(String::new(), |node| {
+            format!(", if the load can be served despite the fault of {}", run.cast().name(node))
+        });
         let words = format!(
             "the run ends in a retry storm: {saturated}{harm}. A request takes {now} attempts, and \
-             took {usual} while this load was served. The cure is {cure}."
+             took {usual} while this load was served. The cure is {cure}{proviso}."
         );
         return Some((words, Some(Cure::NoRetries)));
     }
 
+    if impaired.is_some() {
+        return None;
+    }
     // A link can fall behind unnoticed, if the quorums do without it.
     let is_noticeable = harm.is_some() || truth.longest_backlog().is_some_and(|it| it.1 >= SECOND);
     let state = format!("the run ends in an overload: {saturated}{}", harm.unwrap_or_default());
     match known_reason(entry, run) {
         Some((reason, cure)) => is_noticeable.then(|| (format!("{state}. {reason}"), Some(cure))),
         // Without a fault or a spike since then, the load has probably always been too high.
-        None => (now.has_errors() && usual.end <= last_change(setup, end)).then(|| {
+        None => (now.has_errors() && usual.end <= changed).then(|| {
             let reason = "This load was served before. If the queues are full of requests whose users \
                           have given up, shorter queues or a pause of the load end that.";
             (format!("{state}. {reason}"), None)
@@ -241,7 +286,7 @@ fn saturated(run: &dyn Session) -> Option<String> {
     let (truth, names) = (run.truth()?, run.names());
     let usages = names.servers().filter_map(|node| Some((truth.recent_usage(node)?, node)));
     let busiest = usages
-        .filter(|(usage, _)| usage.busy_permille >= BUSY)
+        .filter(|(usage, _)| usage.busy_permille >= BUSY || usage.lost > 0)
         .max_by_key(|(usage, _)| usage.queue);
     let words = match (truth.longest_backlog(), busiest) {
         (Some(([from, to], wait)), _) if wait >= BACKLOG => {
