@@ -85,6 +85,12 @@ fn each_of_two_runs_has_its_own_lines() {
 }
 
 #[test]
+fn a_bandwidth_that_looks_like_bits_says_that_it_counts_bytes() {
+    let found = checked("raft\nat 0s Bandwidth 10 Mb/s\nat 1s bandwidth 1MB/s # 8 Mb/s");
+    assert_eq!(found, ["line 3: `b/s` counts bytes here; write `B/s`, or `bit/s` for bits."]);
+}
+
+#[test]
 fn a_delay_needs_a_clock() {
     let found = checked("raft\nnetwork delay=1ms\nclock off");
     assert_eq!(found, ["line 3: `delay` has no effect without a clock."]);

@@ -1,10 +1,12 @@
 //! Finds what a valid design probably does not mean: settings without an effect, and requests that
 //! must fail.
 
-use super::model::{Access, Blueprint, Call, Details, Kind, Part};
+use super::model::{Access, Blueprint, CACHE_TIMEOUT, Call, Details, Kind, Mode, Part};
 use super::settings::*;
 use super::values::Values;
-use interleave_model::types::Span;
+use interleave_model::types::{NodeId, Span};
+use interleave_sim::region::delay_between;
+use interleave_sim::session::{LinkConditions, Setup};
 
 /// The settings of retries.
 const OF_RETRIES: &[&Setting] = &[BACKOFF, JITTER, BUDGET];
@@ -23,7 +25,10 @@ pub fn on_part(design: &Blueprint, part: &Part, values: &Values<'_>) -> Vec<Stri
         Details::Database(rules) if rules.is_sync => needs(&[LAG], "`sync=off`"),
         _ => {}
     }
-    if !values.is_changed(RETRIES) && part.calls.iter().all(|call| call.guards.retries == 0) {
+    if part.calls.is_empty() && part.kind == Kind::Service {
+        needs(GUARDS, "a call of its own");
+    } else if !values.is_changed(RETRIES) && part.calls.iter().all(|call| call.guards.retries == 0)
+    {
         needs(OF_RETRIES, "retries");
     }
     advice.extend(on_place(design, part));
@@ -86,10 +91,43 @@ pub fn on_call(caller: &Part, callee: &Part, call: &Call, values: &Values<'_>) -
     if call.guards.retries == 0 {
         advice.extend(idle(values, OF_RETRIES, &owner, "retries"));
     }
+    if call.mode == Mode::Async {
+        advice.extend(idle(values, &[OPTIONAL], &owner, "a `mode` that waits for it"));
+    }
     let work = callee.workers.map_or(0, |it| it.time.typical());
     if work >= call.guards.timeout {
         let (timeout, work) = (Span(call.guards.timeout), Span(work));
         advice.push(format!("{owner} times out after {timeout}, but its work takes {work}."));
+    }
+    advice
+}
+
+/// A sentence for each cache beside a callee whose answers can come too late for a caller.
+#[doc(hidden)]
+pub fn late_caches(design: &Blueprint, setup: &Setup) -> Vec<String> {
+    let (regions, mut advice) = (setup.regions(), Vec::new());
+    let round_trip = |from: NodeId, to: NodeId| {
+        let delay = delay_between(&regions, from, to).unwrap_or(setup.network.delay);
+        LinkConditions { delay, ..setup.network }.round_trip()
+    };
+    for caller in &design.parts {
+        for (index, cache) in design.parts.iter().enumerate() {
+            let coalesces = matches!(cache.details, Details::Cache(rules) if rules.coalesces);
+            if coalesces || !caller.calls.iter().any(|call| call.cache == Some(index)) {
+                continue;
+            }
+            let nearest = |from: &NodeId| cache.nodes.iter().map(|to| round_trip(*from, *to)).min();
+            let time = caller.nodes.iter().filter_map(nearest).max().unwrap_or(0)
+                + cache.workers.map_or(0, |it| it.time.typical());
+            if time >= CACHE_TIMEOUT {
+                let (from, to) = (&caller.name, &cache.name);
+                advice.push(format!(
+                    "{from} waits only {} for {to}, whose answer can take {}; a late one counts as a miss.",
+                    Span(CACHE_TIMEOUT),
+                    Span(time)
+                ));
+            }
+        }
     }
     advice
 }

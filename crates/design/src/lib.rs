@@ -15,6 +15,7 @@ mod settings;
 mod summary;
 mod values;
 
+pub use advice::late_caches;
 pub use model::*;
 pub use problem::{Line, Problem};
 pub use settings::*;
@@ -70,6 +71,7 @@ impl Composer {
 fn warnings(setup: &Setup) -> Vec<String> {
     let Ok(design) = Blueprint::of(setup) else { return Vec::new() };
     let mut warnings = design.warnings();
+    warnings.extend(late_caches(&design, setup));
     for (_, words) in &setup.given {
         if let [first, property] = &words[..]
             && first == PROMISE

@@ -1,6 +1,6 @@
 //! The types of a design. Parts and kinds of request refer to each other by their indices.
 
-use interleave_model::types::{NodeId, Time};
+use interleave_model::types::{MILLISECOND, NodeId, Time};
 use interleave_sim::region::same_name;
 
 /// The first words of the lines of a design.
@@ -12,6 +12,10 @@ pub const CONTROL: &str = "Control";
 
 /// A share of 100 %, in millionths.
 pub const WHOLE: u32 = 1_000_000;
+
+/// How long a caller waits for a cache beside the callee, unless that coalesces.
+#[doc(hidden)]
+pub const CACHE_TIMEOUT: Time = 100 * MILLISECOND;
 
 /// A design whose lines are valid.
 #[derive(Clone, Debug)]

@@ -217,7 +217,7 @@ impl Scenario {
     }
 
     fn setting_warnings_in(&self, text: &Document) -> Vec<String> {
-        self.titled(&|lane| {
+        let mut all = self.titled(&|lane| {
             let mut warnings = lane.warnings_on(lane.setup.network);
             let (entry, place) = (lane.entry, usize::from(!std::ptr::eq(lane, self)));
             warnings.extend(entry.composer.into_iter().flat_map(|it| (it.warnings)(&lane.setup)));
@@ -230,7 +230,9 @@ impl Scenario {
                 });
             }
             warnings
-        })
+        });
+        all.extend(syntax::load::ambiguous_bandwidths(text.lines()));
+        all
     }
 
     /// Names the setting of a load that chooses keys, if the requests of this run have none.

@@ -156,6 +156,20 @@ fn a_part_outside_all_regions_is_a_warning_unless_it_is_global() {
 }
 
 #[test]
+fn a_near_miss_suggests_only_what_the_design_has() {
+    for (line, suggestion) in [
+        ("at 1s crash App1", Some("App-1")),
+        ("at 1s crash Ordrs", Some("Orders")),
+        ("expect at 1s App2.load_busy < 50", Some("App-2")),
+        ("App -> Orders", None),
+    ] {
+        let error = parse(&format!("{HEAD}{SHOP}{line}\n")).diagnostics.remove(0);
+        assert_eq!(error.suggestion.as_deref(), suggestion, "{error}");
+        assert!(!error.text().contains("`n1`"), "{error}");
+    }
+}
+
+#[test]
 fn a_goal_about_writes_needs_a_write() {
     let lines = "database Db\ncall Users > Db\nexpect always acknowledged_kept\nrequest";
     let warning =
@@ -172,7 +186,15 @@ fn a_setting_without_an_effect_is_a_warning() {
         ("database A sync=on", "`sync` of A has no effect without replicas."),
         ("database A replicas=1 sync=on lag=1s", "`lag` of A has no effect without `sync=off`."),
         ("database A apply=1ms", "`apply` of A has no effect without replicas."),
-        ("service A backoff=1s", "`backoff` of A has no effect without retries."),
+        (
+            "service A backoff=1s\nservice B\ncall A > B",
+            "`backoff` of A has no effect without retries.",
+        ),
+        ("service A retries=3", "`retries` of A has no effect without a call of its own."),
+        (
+            "service A\nservice B\ncall A > B mode=async optional=on",
+            "`optional` of the call from A to B has no effect without a `mode` that waits for it.",
+        ),
         ("region X\nregion Y\nservice A in=X,Y", "A has no node in Y; give it more replicas."),
         (
             "service A time=3s",
@@ -188,6 +210,24 @@ fn a_setting_without_an_effect_is_a_warning() {
         ),
     ] {
         assert_eq!(read(&format!("{lines}\ncall Users > A")).warnings(), [warning]);
+    }
+}
+
+#[test]
+fn a_cache_that_is_too_far_away_is_a_warning() {
+    let warnings = |cache: &str| {
+        let lines = format!(
+            "region X\nregion Y\nbetween X Y one_way=60ms\nservice A in=X\ndatabase B in=X
+cache C time=1ms {cache}\ncall Users > A\ncall A > B cache=C"
+        );
+        read(&lines).warnings()
+    };
+    assert_eq!(
+        warnings("in=Y"),
+        ["A waits only 100ms for C, whose answer can take 121ms; a late one counts as a miss."]
+    );
+    for in_time in ["in=X", "replicas=2 in=Y,X", "in=Y coalesce=on"] {
+        assert_eq!(warnings(in_time), [""; 0], "{in_time}");
     }
 }
 

@@ -55,8 +55,11 @@ pub fn design_lines(entry: &'static Entry, seed: u64, is_calm: bool) -> String {
     Generator::new(entry, seed).design_text(if is_calm { Range::Calm } else { Range::Usual })
 }
 
-/// Returns true if the settings of a design can fail a single request.
+/// Returns true if the settings of a design can fail a single request, or its lookup in a cache.
 pub fn may_fail(entry: &Entry, design: Setup) -> bool {
+    if Blueprint::of(&design).is_ok_and(|it| !late_caches(&it, &design).is_empty()) {
+        return true;
+    }
     entry.start(design, Watch::RAW).is_ok_and(|run| run.is_beyond_repair())
 }
 

@@ -13,6 +13,8 @@ use interleave_sim::region::same_name;
 
 use super::units;
 
+pub(crate) const UNKNOWN_TARGET: &str = "there is no node or role";
+
 /// The result of parsing. An error ends the parsing of the line.
 pub type Read<T> = Result<T, Fault>;
 
@@ -274,7 +276,7 @@ impl<'a> Cursor<'a> {
         if find_role(info, part.text).is_some() {
             return Ok(Target::Role(part.text.replace('-', "_")));
         }
-        let message = format_args!("there is no node or role {}", quote(part.text));
+        let message = format_args!("{UNKNOWN_TARGET} {}", quote(part.text));
         let fault = self.at_part(part, message).expected(target_list(names, info));
         if looks_like_node(part.text) {
             return Err(fault);

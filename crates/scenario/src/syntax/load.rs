@@ -1,6 +1,7 @@
 //! Parses and prints the actions about load and its limits: `load`, `slow`, `serve`, `bandwidth`.
 
 use super::cursor::{Cursor, Read};
+use super::lex::lex;
 use super::units::{self, read_scaled, with_decimal_point};
 use interleave_catalog::Entry;
 use interleave_model::types::{Span, Time};
@@ -189,6 +190,21 @@ pub fn read_bandwidth(cursor: &mut Cursor<'_>) -> Read<u64> {
             .filter(|bytes| (1..=MAX_BANDWIDTH).contains(bytes));
         bytes.ok_or_else(|| format!("it must be from 1B/s to {}", show_bandwidth(MAX_BANDWIDTH)))
     })
+}
+
+/// A warning for each bandwidth that is written like bits. Capitals have no meaning, so it counts bytes.
+pub fn ambiguous_bandwidths(lines: &[String]) -> Vec<String> {
+    let mut warnings = Vec::new();
+    for (number, line) in (1..).zip(lines).filter(|(_, line)| line.contains("b/s")) {
+        let tokens = lex(line).tokens;
+        let code = line.split('#').next().unwrap_or_default();
+        if code.contains("b/s") && tokens.iter().any(|it| !it.quoted && it.text == "bandwidth") {
+            warnings.push(format!(
+                "line {number}: `b/s` counts bytes here; write `B/s`, or `bit/s` for bits."
+            ));
+        }
+    }
+    warnings
 }
 
 /// Writes a limit as [`read_bandwidth`] reads it.

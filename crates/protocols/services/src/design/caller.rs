@@ -12,14 +12,12 @@ use super::plan::Plan;
 use super::routes::Routes;
 use super::stale::{self, StaleRead};
 use super::trace;
-use interleave_design::{Access, Call, Details, Guards, Kind, Part};
-use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_design::{Access, CACHE_TIMEOUT, Call, Details, Guards, Kind, Part};
+use interleave_model::types::{NodeId, SECOND, Time};
 use interleave_model::view::Value;
 use interleave_sim::declare::Unhashed;
 use interleave_sim::request::{Visit, Wait, Waypoint};
 
-/// How long a caller waits for a cache beside the callee, unless that coalesces.
-const CACHE_TIMEOUT: Time = 100 * MILLISECOND;
 /// The longest backoff.
 const BACKOFF_MAX: Time = 60 * SECOND;
 

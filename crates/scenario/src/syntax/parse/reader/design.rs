@@ -1,7 +1,7 @@
 //! The parts, calls and kinds of request of a design, from which its nodes follow.
 
 use super::Reader;
-use crate::syntax::diagnostic::{Diagnostic, Fault, one_of};
+use crate::syntax::diagnostic::{Diagnostic, Fault, nearest, one_of};
 use crate::syntax::expect::Expectation;
 use crate::syntax::lex::Lexed;
 use crate::syntax::parse::keywords::{is_of_design, lane_of};
@@ -52,6 +52,26 @@ impl Reader {
             }
         }
         Some(Params { servers: composition.servers, ..params })
+    }
+
+    /// Lets the error about an unknown target speak of the design's names instead of ids.
+    pub(super) fn with_names_of_parts(&self, mut fault: Fault, line: &Lexed<'_>) -> Fault {
+        let mut names = Vec::new();
+        for (_, _, words) in &self.given {
+            if let [first, name] = &words[..]
+                && first == Setup::NAME
+            {
+                names.push(name.as_str());
+            }
+        }
+        fault.expected = format!("a part, a region, a role or `all`, or one of {}", one_of(&names));
+        names.extend(self.groups.iter().map(String::as_str));
+        if let Some(token) = line.tokens.iter().find(|token| token.column == fault.column)
+            && let Some(name) = nearest(token.text.split('.').next().unwrap_or_default(), &names)
+        {
+            fault.suggestion = Some(name.to_string());
+        }
+        fault
     }
 
     /// Makes the properties that expectations name the goals of a design, so that it promises them.

@@ -21,7 +21,7 @@ use super::keywords::{
 };
 use crate::limits::MAX_DIAGNOSTICS;
 use crate::syntax::action::{ActionContext, action_words};
-use crate::syntax::cursor::{Cursor, Read, looks_like_node};
+use crate::syntax::cursor::{Cursor, Read, UNKNOWN_TARGET, looks_like_node};
 use crate::syntax::diagnostic::{Diagnostic, Fault, one_of, quote};
 use crate::syntax::expect::Expect;
 use crate::syntax::lex::Lexed;
@@ -204,6 +204,9 @@ impl Reader {
                 None if self.is_composed && fault.message.starts_with(UNKNOWN_START) => {
                     return Err(as_written.unwrap_or(fault));
                 }
+                None if self.is_composed && fault.message.starts_with(UNKNOWN_TARGET) => {
+                    return Err(self.with_names_of_parts(fault, &lexed));
+                }
                 None => return Err(fault),
             }
             as_written.get_or_insert(fault);
@@ -328,6 +331,8 @@ impl Reader {
         if !self.is_composed {
             return fault;
         }
+        // A design has its protocol already.
+        fault.suggestion.take_if(|word| catalog::listing(word).is_some());
         if cursor.peek().is_some_and(|token| token.text.contains('.')) {
             fault.message = "a goal begins with `expect at end` or `expect always`".to_string();
         } else if cursor.rest().iter().take(2).any(|token| token.text.contains('>')) {
