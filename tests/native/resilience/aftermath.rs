@@ -180,3 +180,28 @@ fn a_bound_for_all_times_counts_the_outage() {
     );
     assert_eq!(about(&json, "Control")["verdict"], "survived");
 }
+
+/// With one of them slow, the consumers take 1 / 51 ms + 1 / 501 ms, or 21.6 messages a second.
+#[test]
+fn a_short_backlog_is_watched_until_it_settles_or_grows() {
+    for (rate, verdict) in [(20, "survived"), (23, "breaks")] {
+        let json = tried(&format!(
+            "queue Jobs\nservice Worker replicas=2 workers=1 time=50ms\ncall Users > Jobs
+call Jobs > Worker\nat 0s load {rate}/s"
+        ));
+        let all = json["lanes"][0]["faults"].as_array().expect("faults");
+        let slow = all.iter().find(|it| it["kind"] == "slow").expect("a slow replica");
+        assert_eq!(slow["verdict"], verdict, "{slow}");
+    }
+}
+
+/// App serves 46 requests a second with or without the replica, but not each of 30 twice.
+#[test]
+fn a_fault_that_sets_off_a_retry_storm_says_so() {
+    let json = tried(
+        "balancer Front retries=1\nservice App replicas=2 workers=2 time=80ms\ndatabase Db replicas=1
+call Users > Front\ncall Front > App\ncall App > Db\nat 0s load 30/s keys=200",
+    );
+    let has_storm = |name| about(&json, name)["remarks"].to_string().contains("retry storm");
+    assert_eq!(["Db-2", "App", "Front"].map(has_storm), [true, false, false], "{json}");
+}

@@ -141,3 +141,25 @@ fn the_margin_covers_a_lucky_seed() {
     assert!(found["remarks"].to_string().contains("Chance matters here"), "{found}");
     assert!(found["measured"]["margin_percent"].as_u64() >= Some(20), "{found}");
 }
+
+#[test]
+fn a_check_of_one_moment_is_a_goal_only_if_its_metric_has_none() {
+    let text = format!(
+        "{DESIGN}\n{APP}\nat 0s load 5/s\nexpect at 2s load.errors = 0\nexpect at 2s load.p99 < 1s
+{ERRORS}\nuntil 8s"
+    );
+    let (json, _) = answer("breaking-point", &text, &["--estimate"]);
+    let goals = json["lanes"][0]["holds"]["goals"].as_array().expect("goals");
+    let goals = Vec::from_iter(goals.iter().map(|it| &it["goal"]));
+    assert_eq!(goals, ["99 % within 1 s", "fewer than 1 % fail"]);
+}
+
+/// The mean of this log-normal work is 5 ms × e^(2.21² / 2), or 58 ms. So the worker takes 17 messages a
+/// second, and near that rate it needs minutes to get over one slow message.
+#[test]
+fn consumers_that_stay_behind_for_minutes_do_not_keep_up() {
+    let found = found(
+        "queue Jobs\nservice Worker workers=1 p99=860ms\ncall Users > Jobs\ncall Jobs > Worker",
+    );
+    assert!(rate(&found["holds"]) <= 15.0, "{found}");
+}

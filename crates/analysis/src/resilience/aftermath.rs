@@ -9,7 +9,7 @@ use super::study::FaultTimes;
 use super::timing::{self, MOST_EVENTS, USUAL_EVENTS};
 use super::trial::Trial;
 use super::words::{show_share, show_time};
-use super::{cause, hidden};
+use super::{backlog, cause, hidden};
 use interleave_design::WHOLE;
 use interleave_model::types::{SECOND, Time};
 use interleave_sim::meter::{Metric, SLICE};
@@ -20,6 +20,8 @@ const WATCH: Time = 30 * SECOND;
 const LASTING: (Time, Time) = (2 * SECOND, 300 * SECOND);
 /// Failures up to twice the usual share and this one, in parts per million, are no outage.
 const NOISE: u64 = 1_000;
+/// A backlog that has grown to less than this may only be on its way to a stable length.
+const SHORT_BACKLOG: u32 = 100;
 
 /// What a fault leaves behind.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -155,6 +157,9 @@ fn whole_run_goals(trial: &Trial, period: &Period) -> Vec<Standing> {
 fn later_end(trial: &Trial, lasting: &Period) -> Option<Time> {
     let (now, standings) = (trial.run.now(), lasting.standings(trial));
     let is_close = |(place, standing): (usize, &Standing)| {
+        if standing.goal == backlog::GOAL {
+            return trial.backlog().is_some_and(|(_, length)| length < SHORT_BACKLOG);
+        }
         trial.goals.get(place).zip(standing.number).is_some_and(|(goal, it)| goal.is_close(it))
     };
     let is_clear = standings.iter().enumerate().any(|it| it.1.is_broken() && !is_close(it));

@@ -80,8 +80,7 @@ impl<'a> Confirmation<'a> {
         let own = self.own.take().filter(|_| seeds > 0);
         if let Some(Sustained { trial, tried, .. }) = &own {
             self.limit.hold(trial, tried.clone());
-            // Runs that are cheap enough for more seeds have few requests, and so vary the most.
-            if seeds > SEEDS.0 && self.lowest.is_some() {
+            if self.lowest.is_some() {
                 self.find_luckiest(tried.rate, seeds, most).await?;
             }
         }
@@ -107,7 +106,7 @@ impl<'a> Confirmation<'a> {
         }
         self.limit.remarks.extend((self.luckiest > 0).then(|| {
             format!(
-                "Chance matters here: another seed keeps the goals at {}.",
+                "Chance matters here: a lucky run keeps the goals at {}.",
                 show_rate(self.luckiest)
             )
         }));
@@ -131,9 +130,9 @@ impl<'a> Confirmation<'a> {
         for nth in 1..seeds {
             let Some(rate) = self.highest(nth, held, held).await? else { return Ok(0) };
             if rate < held {
-                // A rate that recovers from a burst has its headroom.
-                let is_burst = self.has_burst && nth == 1;
-                safe = safe.min(if is_burst { rate } else { self.with_headroom(rate) });
+                // A rate that recovers from a burst has its headroom, except against rare failures.
+                let has_headroom = self.has_burst && nth == 1 && !self.is_short();
+                safe = safe.min(if has_headroom { rate } else { self.with_headroom(rate) });
             }
             held = rate;
         }
@@ -180,7 +179,7 @@ impl<'a> Confirmation<'a> {
 
     /// Raises the rate beyond the answer in steps, for as long as one of the seeds without a burst keeps it.
     async fn find_luckiest(&mut self, answer: u32, seeds: u64, most: u32) -> Result<(), String> {
-        for nth in 2..seeds {
+        for nth in (0..seeds).filter(|nth| *nth != 1) {
             let study = self.study.with_seed(nth)?;
             while let rate = beyond(answer.max(self.luckiest))
                 && rate <= most
@@ -202,11 +201,14 @@ impl<'a> Confirmation<'a> {
         if self.lowest.is_none() {
             return rate;
         }
-        let is_short = self.own.as_ref().is_some_and(|it| it.trial.scenario.until < SHORT);
-        let percent = if is_short { HEADROOM.1 } else { HEADROOM.0 };
+        let percent = if self.is_short() { HEADROOM.1 } else { HEADROOM.0 };
         let lower = rate - (rate * percent + 50) / 100;
         let round = if lower >= 500 { lower / 10 * 10 } else { lower };
         round.max(self.required.filter(|it| *it <= rate).unwrap_or(0))
+    }
+
+    fn is_short(&self) -> bool {
+        self.own.as_ref().is_some_and(|it| it.trial.scenario.until < SHORT)
     }
 
     /// Says how the limit was measured. `run` is the one that holds, if one does.

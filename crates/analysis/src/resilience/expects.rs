@@ -97,13 +97,15 @@ fn written(
 }
 
 /// The goal of a line whose time is before the end: a bound for a period, or on the load at one moment.
+/// The latter only tells the story if the text has a goal for the same metric.
 fn up_to_the_end(expect: &Expect, lane: &Scenario) -> Option<Goal> {
     if let Some(Goal::Bound(mut bound)) = Goal::of(expect, lane) {
         bound.to.take()?;
         return Some(Goal::Bound(bound));
     }
     let Expectation::Fact(When::At(at), Fact::Load(fact)) = &expect.what else { return None };
-    Goal::at_end(fact).filter(|_| *at < lane.until)
+    let has_goal = Goal::all(lane).iter().filter_map(Goal::load).any(|it| it.metric == fact.metric);
+    Goal::at_end(fact).filter(|_| *at < lane.until && !has_goal)
 }
 
 fn without_load(lane: &Scenario, is_search: bool) -> String {

@@ -25,7 +25,7 @@ pub fn unwritten_goals(
     let growing =
         growing.map(|(node, length)| format!("{length} wait at {}", run.cast().name(node)));
     let backlog = growing.or_else(|| abandoned(run, design?));
-    let backlog = backlog.map(|value| Standing::unwritten("no backlog keeps growing", value));
+    let backlog = backlog.map(|value| Standing::unwritten(backlog::GOAL, value));
     let letters = design.and_then(|it| Some(dead_letters(run, it, earlier)?.1));
     backlog.into_iter().chain(letters).collect()
 }

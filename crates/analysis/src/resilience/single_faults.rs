@@ -10,11 +10,14 @@ use super::study::Study;
 use super::trial::Trial;
 use super::words::show_time;
 use interleave_model::types::Time;
+use interleave_scenario::collapse::{self, Cure};
 
 /// The further seeds with which a failover may break a goal that the design does not guarantee.
 const FURTHER_SEEDS: u64 = 12;
 /// The further seeds for a fault that is survived narrowly.
 const NARROW_SEEDS: u64 = 4;
+/// The only remark that explains a broken goal.
+const STORM: &str = "it ends in a retry storm, so try fewer retries";
 
 /// One run of a study without a fault, and the faults to try in it.
 pub struct Baseline {
@@ -74,7 +77,7 @@ pub struct Outcome {
     pub has_recovered: bool,
     /// The outage and the lasting state, if the run has a load and is decided.
     pub aftermath: Option<Aftermath>,
-    /// The harm that no goal is about, a clause each: lost data, and calls that fail unnoticed.
+    /// The harm that no goal is about, a clause each: lost data, calls that fail unnoticed, a retry storm.
     pub remarks: Vec<String>,
     /// The time at which the run begins to fail, if it breaks a goal.
     pub fails_at: Option<Time>,
@@ -170,6 +173,11 @@ impl Baseline {
         let mut remarks = hidden::breaches(&*trial.run);
         remarks.retain(|it| !self.breaches.contains(it));
         remarks.extend(trial.failed_calls());
+        if let Some((_, Some(Cure::NoRetries))) =
+            collapse::overload(trial.scenario.entry, &*trial.run)
+        {
+            remarks.push(STORM.to_string());
+        }
         let verdict = match goals.iter().any(Standing::is_broken) {
             _ if trial.stopped.is_some() => Verdict::Undecided,
             true => Verdict::Breaks,
@@ -245,7 +253,8 @@ impl Outcome {
             Vec::from_iter(broken.map(|it| format!("{} (broken: {})", it.goal, it.value)));
         parts.extend(self.has_recovered.then(|| "recovers".to_string()));
         parts.extend(self.aftermath.iter().map(Aftermath::words));
-        parts.extend(self.remarks.iter().filter(|_| self.verdict == Verdict::Survived).cloned());
+        let is_shown = |remark: &&String| self.verdict == Verdict::Survived || *remark == STORM;
+        parts.extend(self.remarks.iter().filter(is_shown).cloned());
         parts.join("; ")
     }
 }
