@@ -91,6 +91,12 @@ test('a refused command and an idle setting have warnings with their lines', asy
   await warnings.getByText('line 3 has no effect').waitFor();
 });
 
+test('an embed with only the rules shows the warnings of a run', async ({ open, page }) => {
+  const text = 'interleave 1\nraft\nat 1s leader compact\nuntil 2s\n';
+  await open({ query: 'embed=1&panels=rules', hash: `#/text/${encodeURIComponent(text)}` });
+  await page.getByRole('note', { name: 'Warnings' }).getByText('line 3 has no effect').waitFor();
+});
+
 test('a property that is not promised says why, and so does its expectation', async (fixture) => {
   const { app, axe } = fixture;
   const property = app().locator('[data-property=acknowledged_kept]');

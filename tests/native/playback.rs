@@ -38,7 +38,7 @@ fn a_free_play_starts_by_itself_and_keeps_moving() {
     for play in &free_play::ALL {
         let mut lab = of_library("ping-first");
         lab.apply(Command::OpenText(play.text.to_string()));
-        assert_eq!(lab.read().source().warnings, [""; 0], "{}", play.subject);
+        assert_eq!(lab.read().source().warnings(), [""; 0], "{}", play.subject);
         assert!((0..10).any(|_| moves(&mut lab)), "{}: nothing in the first second", play.subject);
         for start in [SECOND, 600 * SECOND] {
             for _ in 0..1_000 {

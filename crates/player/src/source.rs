@@ -1,6 +1,6 @@
 //! Opens runs from scenario texts and links, and creates links to runs.
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 use interleave_analysis::narration::pacing::{self, Caption};
@@ -27,8 +27,8 @@ pub struct Source {
     pub lanes: Vec<Lane>,
     /// The service that the clients use.
     pub service: &'static ServiceInfo,
-    /// The settings that cannot work, each in a sentence.
-    pub warnings: Vec<String>,
+    /// Computed on demand, so that a figure without panels does not load their code.
+    warnings: OnceCell<Vec<String>>,
     /// The scenario, with its text and its origin.
     pub scenario: FullScenario,
     /// The index of the free play that it is.
@@ -83,7 +83,6 @@ impl Source {
         let says = pacing::captions(&scenario.says).into();
         let until = Some(scenario.until);
         let service = scenario.entry.service;
-        let warnings = scenario.setting_warnings();
         let (link_warning, shared) = (None, RefCell::default());
         let (free_play, free_since, stored) = (free_play::find(&scenario.title), None, Vec::new());
         Source {
@@ -92,7 +91,7 @@ impl Source {
             until,
             lanes,
             service,
-            warnings,
+            warnings: OnceCell::new(),
             scenario,
             free_play,
             free_since,
@@ -100,6 +99,11 @@ impl Source {
             link_warning,
             shared,
         }
+    }
+
+    /// The settings that cannot work, each in a sentence.
+    pub fn warnings(&self) -> Vec<String> {
+        self.warnings.get_or_init(|| self.scenario.setting_warnings()).clone()
     }
 
     /// The time at which playback stops once, unless it is a free play.

@@ -39,7 +39,7 @@ static PART: Part<Deferred> = part!(
 );
 
 fn warnings(store: &Store) -> Html {
-    let (script, settings) = store.read(|run| (run.parsed_script(), run.source().warnings.clone()));
+    let (script, settings) = store.read(|run| (run.parsed_script(), run.source().warnings()));
     html! { <Warnings text={script.text.clone()} {settings} /> }
 }
 
@@ -70,7 +70,9 @@ pub fn open_dropped(store: &Store, files: Option<FileList>) {
 #[hook]
 pub fn use_loading(store: &Store, shell: &Shell) -> bool {
     let tab = shell.open_tab().filter(|tab| !matches!(tab, Tab::Design | Tab::Code | Tab::Rules));
-    let need = (shell.dialog, tab, shell.query.controls == Controls::Full);
+    // Those three tabs can be used without them, and only their warnings come later.
+    let is_wanted = shell.query.controls == Controls::Full || shell.open_tab().is_some();
+    let need = (shell.dialog, tab, is_wanted);
     let is_needed = need != (None, None, false) && get().is_none();
     let has_failed = use_state(|| false);
 

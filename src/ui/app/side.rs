@@ -8,7 +8,6 @@ use super::{deferred, design};
 use crate::player::panes::Tab;
 use crate::player::shell::Shell;
 use crate::ui::code::{Code, Mode};
-use crate::ui::components::warnings::warnings;
 use crate::ui::hooks::browser;
 use crate::ui::rules::Rules;
 use crate::ui::state::store::{Command, Store, View, use_store};
@@ -66,8 +65,6 @@ pub fn Side(props: &SideProps) -> Html {
             // Below the panel, they do not move the script while the user edits it.
             if let Some(later) = deferred::get().filter(|_| *is_loaded) {
                 {(later.warnings)(&store)}
-            } else {
-                {store.read(|player| warnings("warnings", "Warnings", &player.source().warnings))}
             }
         </aside>
     }

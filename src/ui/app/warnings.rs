@@ -34,9 +34,10 @@ pub fn Warnings(WarningsProps { text, settings }: &WarningsProps) -> Html {
     let publish = actions.setter();
     use_effect_with(text.clone(), move |text| {
         let current = Rc::new(Cell::new(true));
-        match parse_full(text) {
-            Ok(scenario) => Search::new(scenario, current.clone(), publish).advance(),
-            Err(_) => publish.set(Vec::new()),
+        // The search may take seconds, and the warnings of the last text name its lines.
+        publish.set(Vec::new());
+        if let Ok(scenario) = parse_full(text) {
+            Search::new(scenario, current.clone(), publish).advance();
         }
         move || current.set(false)
     });

@@ -34,8 +34,7 @@ pub fn Regions(props: &RegionsProps) -> Html {
     let form =
         Form { store: use_store(), refused: use_state(|| None), done: use_state(String::new) };
     let is_composed = protocols::find(view.info.id).is_some_and(|entry| entry.is_composed());
-    let (script, cautions) =
-        form.store.read(|run| (run.parsed_script(), run.source().warnings.clone()));
+    let (script, cautions) = form.store.read(|run| (run.parsed_script(), run.source().warnings()));
     let (is_empty, is_full) = (view.regions.is_empty(), view.regions.len() >= MAX_REGIONS);
     html! {
         <div class="regions">

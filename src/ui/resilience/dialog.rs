@@ -126,7 +126,7 @@ pub fn Asking(props: &AskingProps) -> Html {
         Some(Err(why)) => with_code(&format!("No answer: {why}.")),
         None => html! { {format!("Stopped. {known}")} },
     };
-    let cautions = store.read(|run| run.source().warnings.clone());
+    let cautions = store.read(|run| run.source().warnings());
     let option = match question {
         Question::BreakingPoint => "Keep the script's faults, changes of the load, and autoscaling",
         Question::SingleFaults => "Keep the script's faults",
