@@ -126,6 +126,14 @@ at 25s load 200/s for=5s\nuntil 150s";
 }
 
 #[test]
+fn retries_that_hide_a_slow_replica_are_no_storm() {
+    let lines = "design\nnetwork delay=1ms\nusers U\nbalancer B retries=3 timeout=300ms
+service A replicas=3 workers=1 time=20ms\ncall U > B\ncall B > A\nat 0s load 60/s\nat 22s slow A-3 3x
+expect at end load.errors = 0\nuntil 80s";
+    assert_eq!(collapse(lines), None);
+}
+
+#[test]
 fn users_that_stay_with_a_crashed_server_are_named() {
     let run = "raft\nat 1s load 15/s\nat 5s crash leader\nuntil 20s";
     let warning = collapse(&format!("{run}\nclients retry=off")).expect("a warning");

@@ -194,18 +194,19 @@ pub fn overload(entry: &Entry, run: &dyn Session) -> Option<(String, Option<Cure
     let harm = now.harm(&usual);
 
     let can_retry = entry.entrance.is_some() || entry.allows_retries && setup.clients.retry;
-    // If a fault leaves nobody to do the work, the retries are not to blame.
-    let is_outage = impaired.is_some() && now.served == 0;
-    if can_retry && !is_outage && now.tries() * 4 >= usual.tries() * 5 {
+    // Retries are not to blame if a fault leaves nobody to do the work, or if they hide it from the users.
+    let is_only_fault = impaired.is_some() && (now.served == 0 || !now.has_errors());
+    if can_retry && !is_only_fault && now.tries() * 4 >= usual.tries() * 5 {
         let (harm, [now, usual]) =
             (harm?, [now.tries(), usual.tries()].map(|it| format!("{}.{}", it / 10, it % 10)));
         let cure = match entry.entrance {
-            // Only a retry takes a user past that server.
-            None if first_down(run).is_some() => {
+            // Only a retry takes a request past that server.
+            None if impaired.is_some() => {
                 let timeout = Span((2 * setup.clients.timeout).max(2 * SECOND));
                 &format!("to retry later: `clients timeout={timeout}`")
             }
             None => "to wait instead of retrying: `clients timeout=2s retry=off`",
+            Some(_) if impaired.is_some() => "to allow fewer `retries`",
             Some(_) => "`retries=0`",
         };
         let proviso = impaired.map_or(String::new(), |node| {
