@@ -194,7 +194,7 @@ pub fn overload(entry: &Entry, run: &dyn Session) -> Option<(String, Option<Cure
     let harm = now.harm(&usual);
 
     let can_retry = entry.entrance.is_some() || entry.allows_retries && setup.clients.retry;
-    // Retries are not to blame if a fault leaves nobody to do the work, or if they hide it from the users.
+    // During a fault, retries count as a storm only if servers still complete work and requests fail.
     let is_only_fault = impaired.is_some() && (now.served == 0 || !now.has_errors());
     if can_retry && !is_only_fault && now.tries() * 4 >= usual.tries() * 5 {
         let (harm, [now, usual]) =
