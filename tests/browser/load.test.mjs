@@ -76,7 +76,7 @@ test('a run without load can start one, and then has the slider', async (fixture
 });
 
 test('the slider brings the warning of a limit, which a frame shows too', async ({ open, app, page }) => {
-  const text = 'interleave 1\nraft batch=1\nat 0s load 1/s\n';
+  const text = 'interleave 1\nmulti_paxos bundle=1\nat 0s load 1/s\n';
   const limits = () => app().getByRole('note', { name: 'Limits of the load' });
   await open({ query: 'motion=reduce&autoplay=0' });
   await page.evaluate((scenario) => globalThis.interleave.open(scenario), text);
