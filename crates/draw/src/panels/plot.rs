@@ -122,6 +122,11 @@ pub(super) fn plot(
     if !is_low {
         drawing.push(Element::text(middle, size, x.label).middle().fill(Colour::Ink2));
     }
+
+    let bar = between(apart * 0.7, 1.0, 44.0);
+    for (place, series) in series.iter().enumerate() {
+        drawing.push(one(series, place, &field, bar));
+    }
     if is_timed {
         // Above a low plot, the words share their row with the name of the axis.
         let above = match is_low {
@@ -129,11 +134,6 @@ pub(super) fn plot(
             false => Point::new(field.left, field.top - size * 0.5),
         };
         mark_incidents(incidents, &field, size, above, &mut drawing);
-    }
-
-    let bar = between(apart * 0.7, 1.0, 44.0);
-    for (place, series) in series.iter().enumerate() {
-        drawing.push(one(series, place, &field, bar));
     }
     if columns.len() <= NUMBERED_MAX {
         let points = bars().flat_map(|series| &series.points);
@@ -145,7 +145,7 @@ pub(super) fn plot(
 }
 
 /// Draws a line at each incident. Its words stand in the row that begins at `above`, or else in the
-/// top row of the plot.
+/// top row of the plot, where their outline hides the curves.
 fn mark_incidents(all: &[Incident], field: &Field, size: f64, above: Point, drawing: &mut Drawing) {
     let inside = Point::new(field.left + 3.0, field.top + size * 1.1);
     let mut rows = [(above, drawing.width), (inside, field.right)];
@@ -163,7 +163,8 @@ fn mark_incidents(all: &[Incident], field: &Field, size: f64, above: Point, draw
             is_free && (left - 4.0..=left + width + 4.0).contains(&x)
         };
         if let Some((row, left)) = places.find(fits) {
-            drawing.push(Element::text(Point::new(left, rows[row].0.y), size, &**words));
+            let text = Element::text(Point::new(left, rows[row].0.y), size, &**words);
+            drawing.push(if row == 0 { text } else { text.stroke(Colour::Paper, 5.0) });
             rows[row].1 = left - 8.0;
         }
     }
