@@ -48,3 +48,26 @@ fn occasion(run: &dyn Session, event: Rc<Event>) -> Option<Occasion> {
     }
     (!groups.is_empty()).then_some(Occasion { event, groups, fired })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use interleave_sim::session::Watch;
+
+    #[test]
+    fn the_work_of_a_service_is_no_occasion_for_caches_or_databases() {
+        let text =
+            "interleave 1\ndesign\nusers Users\nservice Api\ncall Users > Api\nat 0s load 20/s";
+        let scenario = interleave_scenario::parse(text).scenario.expect("a valid text");
+        let mut run = scenario.start(Watch::ALL).expect("it starts");
+        run.run_to(1_000_000, u64::MAX);
+        let mut headings = String::new();
+        for step in 1..=run.step_count() {
+            let event = run.event(step).expect("a trace");
+            let groups = occasion(&*run, event).into_iter().flat_map(|it| it.groups);
+            headings.extend(groups.map(|group| run.rules()[group].when));
+        }
+        let shown = ["a call arrives", "cache", "primary"].map(|words| headings.contains(words));
+        assert_eq!(shown, [true, false, false]);
+    }
+}

@@ -48,7 +48,7 @@ pub const RULES: &[RuleGroup] = &[
     RuleGroup {
         when: "When a cache looks for a key",
         source: "Nishtala et al. 2013, Scaling Memcache at Facebook, §3.2",
-        on: &[Trigger::Timer(Timer::Work.id())],
+        on: &[Trigger::Any],
         rules: &[
             Rule::noted("Answer if it is there, and was stored within the time to live.", &[Note::Hit.id()])
                 .flaws(&[Flaw::HitRenewsTtl.id()]),
@@ -61,7 +61,7 @@ pub const RULES: &[RuleGroup] = &[
     RuleGroup {
         when: "When a primary has written",
         source: "PostgreSQL, Streaming Replication",
-        on: &[Trigger::Timer(Timer::Work.id()), Trigger::Timer(Timer::Ship.id())],
+        on: &[Trigger::Any, Trigger::Timer(Timer::Ship.id())],
         rules: &[Rule::sends(
             "Send the write to the replicas. If they are synchronous, answer only when they have applied it.",
             "Replicate",
