@@ -43,7 +43,9 @@ fn refused_commands_an_impossible_delivery_and_an_idle_setting_have_their_lines(
 fn every_action_that_finds_nothing_is_reported() {
     for (action, why) in [
         ("at 0s crash leader", "no node is leader now"),
-        ("at 1s restart n1", "it is already up"),
+        ("at 1s restart n1", "n1 is already up"),
+        ("at 1s restart all", "the cluster is already up"),
+        ("at 1s resume leader", "`leader` is not paused"),
         ("at 1s drop n1#999", "n1#999 is not in flight"),
         ("at 1s heal", "no link is cut or held"),
         ("at 1s release n1 > n2", "the link is neither cut nor held"),
@@ -79,7 +81,7 @@ fn each_of_two_runs_has_its_own_lines() {
         [
             "B: line 3: `max_drift` has no effect without `reads=lease`.",
             "B: line 7: the flaw `local_read` has no effect without `reads=index` or `reads=lease`.",
-            "B: line 8 has no effect: it is not paused.",
+            "B: line 8 has no effect: n1 is not paused.",
         ]
     );
 }

@@ -6,7 +6,7 @@ use crate::syntax::lex::lex;
 use crate::{Document, LANES, Scenario};
 use interleave_model::types::Time;
 use interleave_sim::IdleAction;
-use interleave_sim::action::{Action, Scheduled};
+use interleave_sim::action::{Action, Scheduled, Target};
 use interleave_sim::session::{LinkConditions, Session};
 
 /// A setting that has no effect.
@@ -69,10 +69,29 @@ pub fn actions(scenario: &Scenario, run: &dyn Session) -> Vec<(u32, String)> {
             && end_of(&scenario.setup.script[idle.place]) <= run.now()
             && !is_expected(scenario, &idle)
         {
-            lines.push((*line, run.cast().retell(&idle.why)));
+            let why = with_subject(&idle.why, &scenario.setup.script[idle.place].action, run);
+            lines.push((*line, run.cast().retell(&why)));
         }
     }
     lines
+}
+
+/// Replaces the `it` that begins a reason, because a warning does not repeat the action.
+fn with_subject(why: &str, action: &Action, run: &dyn Session) -> String {
+    let Some(rest) = why.strip_prefix("it ") else { return why.to_string() };
+    let (Action::Crash(target)
+    | Action::Restart(target)
+    | Action::Start(target)
+    | Action::Pause { target, .. }
+    | Action::Resume(target)) = action
+    else {
+        return format!("its target {rest}");
+    };
+    match target {
+        Target::Node(node) => format!("{} {rest}", run.names().name(*node)),
+        Target::All => format!("the cluster {rest}"),
+        Target::Role(word) => format!("`{word}` {rest}"),
+    }
 }
 
 /// The warning for one of [`actions`].
