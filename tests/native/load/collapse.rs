@@ -37,6 +37,23 @@ fn a_retry_storm_is_named_with_a_cure_that_works() {
     );
 }
 
+/// Three replicas serve 200 requests a second. A queue of 6 empties in 90 ms, well within the timeout.
+#[test]
+fn both_cures_end_a_storm_of_services_after_a_crash() {
+    let design = |queue: &str, budget: &str| {
+        format!(
+            "design\nnetwork delay=1ms\nusers Users\nservice Api replicas=2 workers=400 time=2ms
+service Price replicas=4 workers=2 time=30ms p99=60ms {queue}\ncall Users > Api
+call Api > Price timeout=200ms retries=3 {budget}\nat 0s load 160/s\nat 10s crash Price-2\nuntil 40s"
+        )
+    };
+    let warning = collapse(&design("", "")).expect("a warning");
+    assert!(warning.contains("a shorter `queue`, or `budget=on`"), "{warning}");
+    for cured in [design("queue=6", ""), design("", "budget=on")] {
+        assert_eq!(collapse(&format!("{cured}\nexpect at end load.errors < 5%")), None);
+    }
+}
+
 /// Users that give up cannot replace what they have written, so ever more siblings travel.
 #[test]
 fn growing_siblings_are_named_with_a_cure_that_works() {

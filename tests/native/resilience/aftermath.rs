@@ -205,3 +205,9 @@ call Users > Front\ncall Front > App\ncall App > Db\nat 0s load 30/s keys=200",
     let has_storm = |name| about(&json, name)["remarks"].to_string().contains("retry storm");
     assert_eq!(["Db-2", "App", "Front"].map(has_storm), [true, false, false], "{json}");
 }
+
+#[test]
+fn the_value_of_a_goal_about_the_last_second_is_called_an_average() {
+    let json = tried("service App\ncall Users > App\nexpect at end load.recent.errors < 1%");
+    assert_eq!(about(&json, "App")["goals"][0]["value"], "100 % on average");
+}

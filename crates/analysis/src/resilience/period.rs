@@ -62,14 +62,19 @@ impl Period {
 
     /// Any second could be the last one, so a goal about it must hold in nearly all.
     fn with_bad_seconds(&self, trial: &Trial, place: usize, standing: Standing) -> Standing {
-        let is_recent = trial.goals[place].load().is_some_and(|it| it.recent);
+        if !trial.goals[place].is_recent() {
+            return standing;
+        }
         let (bad, all) = self.bad_seconds(trial, place);
         let is_often = bad > 1 && bad * 100 > all * (BAD_SECONDS + 2 * self.usually_bad);
-        if is_recent && is_often && !standing.is_broken() {
-            let value = format!("broken in {bad} of {all} seconds");
+        if is_often && !standing.is_broken() {
+            let value = format!("missed in {bad} of {all} seconds");
             return Standing { holds: Some(false), value, ..standing };
         }
-        standing
+        if standing.number.is_none() {
+            return standing;
+        }
+        Standing { value: format!("{} on average", standing.value), ..standing }
     }
 
     /// The seconds that break a goal, and all seconds.

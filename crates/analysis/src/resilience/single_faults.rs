@@ -17,7 +17,7 @@ const FURTHER_SEEDS: u64 = 12;
 /// The further seeds for a fault that is survived narrowly.
 const NARROW_SEEDS: u64 = 4;
 /// The only remark that explains a broken goal.
-const STORM: &str = "it ends in a retry storm, so try fewer retries";
+const STORM: &str = "it ends in a retry storm, so try shorter queues, or limit the retries";
 
 /// One run of a study without a fault, and the faults to try in it.
 pub struct Baseline {

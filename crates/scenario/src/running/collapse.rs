@@ -206,7 +206,7 @@ pub fn overload(entry: &Entry, run: &dyn Session) -> Option<(String, Option<Cure
                 &format!("to retry later: `clients timeout={timeout}`")
             }
             None => "to wait instead of retrying: `clients timeout=2s retry=off`",
-            Some(_) if impaired.is_some() => "to allow fewer `retries`",
+            Some(_) if impaired.is_some() => "a shorter `queue`, or `budget=on` for the retries",
             Some(_) => "`retries=0`",
         };
         let proviso = impaired.map_or(String::new(), |node| {
