@@ -109,7 +109,7 @@ impl<T: Clone> Chunks<T> {
     }
 
     /// Returns a mutable reference to the element at a position.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn get_mut(&mut self, at: u64) -> Option<&mut T> {
         let at = usize::try_from(at).ok()?;
         let before_tail = self.full.len() * CHUNK;

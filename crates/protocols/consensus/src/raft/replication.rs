@@ -68,14 +68,14 @@ impl Raft {
         if state.peers[to.index()].next_index <= state.log.snapshot_index() {
             return self.send_snapshot(state, to, 0, cx);
         }
-        let (log, round, has_room) = (&state.log, self.round(state, cx), has_room(state, to));
-        let peer = &mut state.peers[to.index()];
-        let next_index = peer.next_index;
+        let (log, round) = (&state.log, self.round(state, cx));
+        let next_index = state.peers[to.index()].next_index;
         let entries = match slice {
-            _ if next_index > log.last_index() || !has_room => None,
+            _ if next_index > log.last_index() || !has_room(state, to) => None,
             Some((first, entries)) if *first == next_index => entries.clone(),
             _ => slice.insert((next_index, log.slice(next_index, self.batch))).1.clone(),
         };
+        let peer = &mut state.peers[to.index()];
         if !peer.probing {
             peer.next_index += entries.as_ref().map_or(0, |entries| entries.len() as u64);
         }
@@ -94,6 +94,7 @@ impl Raft {
     }
 
     /// AppendEntries RPC, receiver implementation.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn on_append_entries(
         &self,
         state: &mut State,
@@ -267,6 +268,7 @@ impl Raft {
     }
 
     /// Returns true if the server leads the term of a reply, and its sender is still a member.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn awaits_reply(
         &self,
         state: &State,

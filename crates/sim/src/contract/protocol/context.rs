@@ -536,7 +536,7 @@ impl<P: Protocol> EffectSink<'_, P> {
     }
 }
 
-#[inline]
+#[cfg_attr(not(target_arch = "wasm32"), inline(always))]
 pub(crate) fn keep<P: Protocol>(
     packets: &mut Chunks<Option<Packet<P>>>,
     slot: u32,
