@@ -54,9 +54,9 @@ fn may_precede_code(words: &[Token<'_>]) -> bool {
     }
 }
 
-fn may_precede_statement(words: &[Token<'_>]) -> bool {
-    // A time may have a space before its unit.
-    if words.len() > 4 {
+fn begins_statement(words: &[Token<'_>], rest: &str) -> bool {
+    // At most a lane, `at`, a number and its unit precede it. Testing that first keeps lexing linear.
+    if words.len() > 4 || statement::split(rest.trim_end()).is_none() {
         return false;
     }
     match &respell(words.to_vec())[..] {
@@ -100,8 +100,7 @@ fn split<'a>(line: &'a str, respell: fn(Vec<Token<'a>>) -> Vec<Token<'a>>) -> Le
             comment = Some(line[lexer.offset()..].trim_end());
             lexer.skip(|_| true);
         } else if first == '|' && may_precede_code(&tokens)
-            || statement::split(line[lexer.offset()..].trim_end()).is_some()
-                && may_precede_statement(&tokens)
+            || begins_statement(&tokens, &line[lexer.offset()..])
         {
             code = Some(lexer.rest_of_line());
         } else {

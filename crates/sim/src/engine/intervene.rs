@@ -413,9 +413,7 @@ fn request(
 }
 
 fn read_command(cluster: &Cluster, target: &Target, words: &[String]) -> Result<Command, String> {
-    if let Some(line) =
-        statement::in_words(words).filter(|_| cluster.world.info.commands.is_empty())
-    {
+    if let Some(line) = statement::in_words(words).filter(|_| cluster.engine.takes_statements()) {
         return Ok(Command::statement(line));
     }
     let names = cluster.world.core.names;

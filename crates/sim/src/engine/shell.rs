@@ -158,6 +158,9 @@ pub trait Engine: Any {
     /// See [`Protocol::is_background`].
     fn is_background(&self, slot: u32) -> bool;
 
+    /// See [`Protocol::STATEMENTS`].
+    fn takes_statements(&self) -> bool;
+
     /// The consoles of the first server, if it has any.
     fn consoles(&self) -> Option<Consoles>;
 
@@ -666,6 +669,10 @@ impl<P: Protocol> Engine for Shell<P> {
             Packet::Message(msg) => Some(self.protocol.message_words(msg, names)),
             Packet::Request(..) | Packet::Reply(..) => Some(self.packet_view(slot, names)?.summary),
         }
+    }
+
+    fn takes_statements(&self) -> bool {
+        P::STATEMENTS.is_some()
     }
 
     fn consoles(&self) -> Option<Consoles> {
