@@ -24,7 +24,7 @@ def postgres(folder):
 
 def mysql(folder):
     server = [find("mysqld", "install conda-forge's mysql-server, and put it on the PATH"), "--no-defaults",
-              f"--datadir={folder}/data", "--skip-log-bin", "--innodb-flush-log-at-trx-commit=0"]
+              f"--datadir={folder}/data", "--sync-binlog=0", "--innodb-flush-log-at-trx-commit=0"]
     socket = f"{folder}/socket"
     return ([*server, "--initialize-insecure"],
             [*server, f"--socket={socket}", "--skip-networking", "--mysqlx=off"], socket, signal.SIGTERM)

@@ -7,6 +7,9 @@ use rust_decimal::{Decimal, RoundingStrategy};
 
 use crate::dialect::Dialect;
 
+/// The other characters of ASCII, in the order of MySQL's `utf8mb4_0900_ai_ci`.
+const BEFORE_LETTERS: &str = " _-,;:!?.'\"()[]{}@*/\\&#%`^+<=>|~$0123456789";
+
 /// NULL comes first in the order of values, as it does in an index of InnoDB.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Value {
@@ -77,8 +80,15 @@ impl Value {
         self.as_number().and_then(|id| u64::try_from(id).ok()).unwrap_or(0).saturating_add(1)
     }
 
-    /// Returns the value as comparisons see it. MySQL's default collation ignores case.
+    /// Returns a value that sorts as this one does in the database's default collation.
     pub(crate) fn collated(&self, dialect: Dialect) -> Value {
+        let (Value::Text(text), Dialect::MySql) = (self, dialect) else { return self.clone() };
+        let weight = |letter| BEFORE_LETTERS.find(letter).map_or(letter, |it| char::from(it as u8));
+        Value::Text(String::from_iter(text.to_lowercase().chars().map(weight)).into())
+    }
+
+    /// Returns the value as `LIKE` sees it. MySQL ignores case.
+    pub(crate) fn folded(&self, dialect: Dialect) -> Value {
         match self {
             Value::Text(text) if dialect == Dialect::MySql => {
                 Value::Text(text.to_lowercase().into())

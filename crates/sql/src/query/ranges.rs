@@ -182,14 +182,15 @@ fn of_column(condition: &Term, is_negated: bool, table: &Table, column: usize) -
         (Operator::Like, [_, Term::Constant(Value::Text(pattern))])
             if is_mysql && !is_negated && definition.of.is_text() =>
         {
-            vec![of_pattern(&pattern.to_lowercase())]
+            vec![of_pattern(pattern)]
         }
         _ => anything,
     }
 }
 
 fn of_pattern(pattern: &str) -> Range {
-    let around = |text: &str| Range::with_prefix(&[Value::Text(text.into())]);
+    let around =
+        |text: &str| Range::with_prefix(&[Value::Text(text.into()).collated(Dialect::MySql)]);
     match pattern.split_once(['%', '_', '\\']) {
         None => around(pattern),
         Some(("", _)) => Range::all(),

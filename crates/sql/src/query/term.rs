@@ -78,7 +78,7 @@ impl Term {
                     [order(&left, 1)?.map(Ordering::is_ge), order(&left, 2)?.map(Ordering::is_le)];
                 any(false, tests.into_iter().map(Ok))?
             }
-            Operator::Like => match [value(0)?, value(1)?].map(|it| it.collated(rules.dialect)) {
+            Operator::Like => match [value(0)?, value(1)?].map(|it| it.folded(rules.dialect)) {
                 [Value::Null, _] | [_, Value::Null] => None,
                 [text, pattern] => Some(is_like(&text.to_string(), &pattern.to_string())),
             },
