@@ -25,6 +25,7 @@ use interleave_scenario::action::{
 use interleave_scenario::units::{read_moment, read_time};
 use interleave_sim::action::{Action, Scheduled};
 use interleave_sim::session::{Session, Watch};
+use interleave_sim::statement;
 
 /// The number of actions in an attempt.
 const ACTIONS_MAX: usize = 200;
@@ -87,17 +88,27 @@ impl Suggestion {
     /// Splits the action at each `;`, except in quotes and in a last word such as `a;b`.
     pub fn parts(&self) -> impl Iterator<Item = &str> {
         let (mut is_quoted, mut before, mut end) = (false, ' ', 0);
+        let (mut is_sql, mut quote) = (statement::split(self.action.trim_start()).is_some(), None);
         let separates = move |letter: char| {
             end += letter.len_utf8();
-            if letter == '"' {
+            if is_sql && matches!(letter, '\'' | '"') && quote.is_none_or(|open| open == letter) {
+                quote = quote.xor(Some(letter));
+            } else if letter == '"' && !is_sql {
                 is_quoted = before == if is_quoted { '\\' } else { ' ' };
             }
             before = if before == '\\' && letter == '\\' { '"' } else { letter };
             let is_action =
                 |next: &str| next.contains(char::is_whitespace) || VERBS.contains(&next);
-            letter == ';'
-                && !is_quoted
-                && self.action[end..].split(';').next().is_some_and(is_action)
+            let rest = &self.action[end..];
+            if letter != ';'
+                || is_quoted
+                || quote.is_some()
+                || !rest.split(';').next().is_some_and(is_action)
+            {
+                return false;
+            }
+            is_sql = statement::split(rest.trim_start()).is_some();
+            true
         };
         self.action.split(separates).map(str::trim)
     }

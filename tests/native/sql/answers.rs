@@ -2,7 +2,7 @@
 
 use interleave_sql::Dialect::{self, MySql, Postgres};
 use interleave_sql::answers::{Ending, Search, Summary, caveats, settings};
-use interleave_sql::{Level, Script};
+use interleave_sql::{Level, Pasted, Script};
 
 use super::support::{TABLE, directed, read, recorded, text_of};
 
@@ -130,4 +130,13 @@ fn three_inserts_of_one_key_deadlock_and_the_victim_is_a_race() {
     let script = read(&format!("{TABLE}{inserts}ROLLBACK; -- T1"), MySql);
     assert!(summary(&script).starts_with("deadlock"));
     assert!(caveats(&script)[0].contains("a race between sessions"));
+}
+
+#[test]
+fn an_order_of_the_longest_script_can_be_read_again() {
+    let own = "BEGIN; SELECT v FROM t; UPDATE t SET v = 0;";
+    let text = format!("{TABLE}{}\n{own} -- T1\n{own} -- T2\n", "SELECT 1;".repeat(192));
+    assert!(Pasted::read(&format!("{text}SELECT 1;"), Postgres).is_err());
+    let (_, order) = searched(&read(&text, Postgres)).findings().remove(0);
+    assert_eq!(read(&order.to_string(), Postgres).lines.len(), 8);
 }

@@ -28,6 +28,7 @@ fn every_way_to_name_sessions_gives_the_same_script() {
         "-- First session\nBEGIN;\n-- but Session 2 has it\nSELECT * FROM t;\n-- Finally, in terminal 2, delete\nDELETE FROM t;",
         "-- 事务1\nBEGIN;\n-- all rows in t2\nSELECT * FROM t;\n-- Now in the second window\nDELETE FROM t;",
         "-- Session one\nBEGIN; SELECT * FROM t;\n-- 2nd connection\nDELETE FROM t;",
+        "In session 1:\nBEGIN; SELECT * FROM t\\G\n**** 1. row ****\nid: 1\n a: 2\n1 row in set\nThen in session 2:\nDELETE FROM t;",
         "T1> BEGIN;\nT1: SELECT * FROM t;\nsession2> DELETE FROM t;",
         "```sql\nSession 1:\nBEGIN;\nSELECT * FROM t;\nSession 2:\nDELETE FROM t;\n```",
         "-- T1\nmysql> BEGIN;\nQuery OK, 0 rows affected (0.00 sec)\n\nmysql> SELECT *\n    -> FROM t;\n+----+\n\
@@ -40,9 +41,21 @@ fn every_way_to_name_sessions_gives_the_same_script() {
 }
 
 #[test]
+fn the_number_of_a_session_can_be_long() {
+    let script = read("BEGIN; -- T10\n-- Connection 4711\nBEGIN;\n-- user 42 pays\nCOMMIT;", MySql);
+    assert_eq!(script.sessions(), ["T10".into(), "T4711".into()]);
+}
+
+#[test]
 fn a_doubt_about_the_sessions_is_told() {
     let notes = Pasted::read("-- T1\nBEGIN;\n-- in another terminal\nBEGIN;", MySql).unwrap().notes;
     assert!(notes[0].contains("line 3 names no session") && notes[1].contains("only one session"));
+    let notes =
+        Pasted::read("BEGIN; -- Alice\nBEGIN; -- Bob\nBEGIN; -- Maria", MySql).unwrap().notes;
+    assert!(notes[0].contains("line 3 names no session"));
+    for row in ["|  => begin;", "| 1 | | DELETE FROM t |"] {
+        assert!(refusal(&format!("BEGIN; -- T1\n{row}"), MySql).message.contains("side by side"));
+    }
     assert!(refusal("-- T1     -- T2\nBEGIN;    BEGIN;", MySql).message.contains("side by side"));
 }
 
@@ -64,6 +77,7 @@ fn what_is_outside_the_subset_is_refused_by_name_at_its_position() {
         (MySql, "INSERT INTO t ^SELECT * FROM t", "INSERT … SELECT"),
         (MySql, "mysql> UPDATE t SET v = ^NOW()", "NOW"),
         (MySql, "SELECT 'ü', ^@a", "@a"),
+        (MySql, "UPDATE ^IGNORE t SET v = 1", "IGNORE is not"),
         (MySql, "^LOCK TABLES t WRITE", "LOCK TABLES"),
         (MySql, "SET ^GLOBAL TRANSACTION ISOLATION LEVEL SERIALIZABLE", "GLOBAL"),
         (MySql, "SELECT ^/*+ NO_ICP(t) */ * FROM t", "hints"),
@@ -97,7 +111,7 @@ fn what_is_outside_the_subset_is_refused_by_name_at_its_position() {
 fn input_is_accepted_up_to_each_limit_and_refused_past_it() {
     type Maker = fn(usize) -> String;
     let makers: [(usize, Maker); 6] = [
-        (200, |count| "COMMIT; -- T1\n".repeat(count)),
+        (200, |count| "SELECT 1; -- T1\n".repeat(count)),
         (4, |count| (1..=count).map(|it| format!("BEGIN; -- T{it}\n")).collect()),
         (100, |count| {
             format!("CREATE TABLE u (v INT); INSERT INTO u VALUES {}", vec!["(1)"; count].join(","))

@@ -13,9 +13,8 @@ const NAMES: &str = "A B C D Alice Bob Carol Charlie Dave";
 const MAX_NAME: usize = 16;
 
 /// The beginnings of lines that only a client prints.
-const ANSWERS: [&str; 14] = [
+const ANSWERS: [&str; 13] = [
     "+--",
-    "| ",
     "Query OK",
     "Empty set",
     "Rows matched:",
@@ -73,6 +72,7 @@ pub fn clean(text: &str) -> Cleaned {
             && prompt.is_none()
             && line.starts_with(' ')
             && lines.peek().is_some_and(is_rule);
+        in_table |= content.starts_with("***") && content.contains(". row *");
         let is_tag =
             TAGS.contains(&content.trim_end_matches(|it: char| it.is_ascii_digit() || it == ' '));
 
@@ -111,25 +111,26 @@ pub fn session_in(comment: &str) -> Option<(String, &str)> {
     {
         return Some((format!("T{}", place % 4 + 1), after));
     }
-    let is_name = |word: &str| NAMES.split(' ').any(|name| name == word);
-    let label = |word: &str| match word.as_bytes() {
-        [b'0'..=b'9'] => Some(format!("T{word}")),
+    let label = |word: &str, rest: &str| match word.as_bytes() {
         [b'A'..=b'D'] => Some(word.to_string()),
-        _ => None,
+        // `user 42 pays` is more likely about a row.
+        [_, _, ..] if continues(rest) => None,
+        _ => word.parse::<u32>().ok().map(|number| format!("T{number}")),
     };
-    if let Some((stem, last)) = first.split_at_checked(first.len().checked_sub(1)?)
+    let digits = first.bytes().rev().take_while(u8::is_ascii_digit).count();
+    if let Some((stem, last)) = first.split_at_checked(first.len().checked_sub(digits.max(1))?)
         && is_session_word(stem.trim_end_matches('_'))
-        && let Some(name) = label(last)
+        && let Some(name) = label(last, rest)
     {
         return Some((name, rest));
     }
-    if is_name(first) && !continues(rest) {
+    if is_bare_name(first) && !continues(rest) {
         return Some((first.to_string(), rest));
     }
 
     let is_own_name =
         first.eq_ignore_ascii_case("session") && is_valid_name(second) && word(after).0.is_empty();
-    let name = label(second).or(is_own_name.then(|| second.to_string()));
+    let name = label(second, after).or(is_own_name.then(|| second.to_string()));
     Some((name.filter(|_| is_session_word(first))?, after))
 }
 
@@ -152,6 +153,16 @@ pub fn is_vague(comment: &str) -> bool {
         ["another", "other", "new", "different"].iter().any(|it| it.eq_ignore_ascii_case(word))
     };
     words(comment).any(|(first, rest)| is_other(first) && is_long_session_word(word(rest).0))
+}
+
+/// Returns true for a comment such as `-- Maria`.
+pub fn is_like_a_name(comment: &str) -> bool {
+    let (first, rest) = word(comment);
+    first.starts_with(char::is_uppercase) && word(rest).0.is_empty()
+}
+
+pub fn is_bare_name(name: &str) -> bool {
+    NAMES.split(' ').any(|known| known == name)
 }
 
 fn is_session_word(word: &str) -> bool {
@@ -217,7 +228,9 @@ fn prompt(line: &str) -> Option<(Option<String>, &str)> {
     let is_mysql =
         ["mysql", "mariadb", "sql"].iter().any(|it| word(head).0.eq_ignore_ascii_case(it));
     let is_word = head.starts_with(char::is_alphabetic);
-    let session = session_in(head).filter(|(_, rest)| is_word && word(rest).0.is_empty());
+    let session = session_in(head)
+        .or(place_in(head).filter(|_| has_colon && !head.contains([';', '\'', '"', '-', '/'])))
+        .filter(|(_, rest)| is_word && word(rest).0.is_empty());
     // A condition such as `c1 > 5` can begin a line too.
     let is_named =
         session.is_some() && (has_colon || rest.trim().is_empty() || is_verb(word(rest).0));
@@ -233,6 +246,13 @@ pub fn is_verb(word: &str) -> bool {
 }
 
 fn is_answer(line: &str) -> bool {
+    if line.starts_with("| ") {
+        // A table can also show the statements of sessions side by side.
+        let is_statement = |verb: &str| {
+            is_verb(verb) && (line.contains(';') || !verb.contains(char::is_lowercase))
+        };
+        return !line.split('|').any(|cell| is_statement(word(cell).0));
+    }
     let is_error_column =
         line.strip_prefix("ERROR ").is_some_and(|it| !it.starts_with(char::is_numeric));
     ANSWERS.iter().any(|start| line.starts_with(start)) && !is_error_column

@@ -12,6 +12,7 @@ use crate::database::Database;
 use crate::dialect::{Dialect, Level};
 use crate::engine::Variation;
 use crate::limits::{MAX_ROWS, MAX_SESSIONS, MAX_STATEMENTS};
+use crate::syntax::tree::Command;
 use crate::syntax::{Refusal, Statement};
 pub use paste::Pasted;
 
@@ -53,7 +54,7 @@ impl Script {
             return at
                 .refuse(format!("all statements together can insert at most {MAX_ROWS} rows"));
         }
-        if self.setup.len() + self.lines.len() == MAX_STATEMENTS {
+        if self.length_with(session, &statement) > MAX_STATEMENTS {
             return at.refuse(format!("there are at most {MAX_STATEMENTS} statements"));
         }
         let Some(session) = session.map(Rc::<str>::from) else {
@@ -77,6 +78,20 @@ impl Script {
         }
         self.lines.push(Line { session, statement });
         Ok(())
+    }
+
+    /// Counts the statements with a further one. The final `COMMIT` of each session does not count, so
+    /// that the search for orders has room to add it.
+    fn length_with(&self, session: Option<&str>, further: &Statement) -> usize {
+        let (mut length, mut ended) = (self.setup.len() + self.lines.len() + 1, Vec::new());
+        let lines = self.lines.iter().map(|line| (&*line.session, &*line.statement));
+        for (name, statement) in lines.chain(session.zip(Some(further))).rev() {
+            if !ended.contains(&name) {
+                ended.push(name);
+                length -= usize::from(matches!(statement.command, Command::Commit));
+            }
+        }
+        length
     }
 
     /// Returns the database after the set-up, without any session.

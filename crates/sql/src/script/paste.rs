@@ -104,6 +104,7 @@ fn take_comments(
     notes: &mut Vec<String>,
 ) -> Result<BTreeMap<u32, String>, Refusal> {
     let (mut tags, mut last_line) = (BTreeMap::new(), 0);
+    let mut stranger = None;
     for Token { kind, text, at, .. } in tokens.iter() {
         if *kind != Kind::Comment {
             last_line = at.line;
@@ -130,7 +131,16 @@ fn take_comments(
                 "The comment in line {} names no session, so the session stays the same.",
                 at.line
             ));
+        } else if clutter::is_like_a_name(text) {
+            stranger = Some(at.line);
         }
+    }
+    if let Some(line) = stranger
+        && headings.values().chain(tags.values()).any(|name| clutter::is_bare_name(name))
+    {
+        notes.push(format!(
+            "The comment in line {line} names no session. To name one, write `-- session NAME`."
+        ));
     }
     tokens.retain(|token| token.kind != Kind::Comment);
     Ok(tags)

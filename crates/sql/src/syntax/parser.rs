@@ -27,12 +27,13 @@ const UNSUPPORTED: &[(&str, &str)] = &[
     ("OVER WINDOW", "a window function (OVER)"),
     ("FOREIGN REFERENCES", "a foreign key (REFERENCES)"),
     ("SAVEPOINT RELEASE", "a SAVEPOINT"),
+    ("|", "`|`, as an operator or between sessions that stand side by side,"),
     ("::", "a cast with `::`"),
 ];
 
 /// Words that are their own name.
 const UNSUPPORTED_WORDS: &str = "DISTINCT HAVING UNION INTERSECT EXCEPT WITH EXISTS FETCH FILTER USING \
-    ILIKE REGEXP ESCAPE COLLATE DEFERRABLE PARTITION INCLUDE ZEROFILL DIV XOR <=>";
+    ILIKE REGEXP ESCAPE COLLATE DEFERRABLE PARTITION INCLUDE ZEROFILL DIV XOR IGNORE <=>";
 
 pub struct Parser<'a> {
     pub dialect: Dialect,
