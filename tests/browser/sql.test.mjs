@@ -29,16 +29,16 @@ async function paste(page, text) {
 journey('typed statements wait for each other, and survive a reload', LAPTOP, async ({ page, server, axe }) => {
   await open(page, server);
   await button(page, 'Clear').click();
-  await type(page, 'T2', "begin; select '<b>x</b>'; update items set stock = 9");
-  await type(page, 'T1', 'delete from items join');
+  await type(page, 'Bob', "begin; select '<b>x</b>'; update items set stock = 9");
+  await type(page, 'Alice', 'delete from items join');
   await shows(page, '.sql-refusal', /column 19: a JOIN is not supported/);
-  await type(page, 'T1', 'delete from items');
-  await shows(page, '.sql-side', /which T2 has updated.*xmax 101.*T1 must retry/);
+  await type(page, 'Alice', 'delete from items');
+  await shows(page, '.sql-side', /which Bob has updated.*xmax 101.*Alice must retry/);
   await shows(page, '.sql-transcript td', /^<b>x<\/b>$/);
   assert.deepEqual(await axe(), []);
   await eventually(() => assert.match(page.url(), /t=(40ms|0\.04s)/));
   await page.reload();
-  await shows(page, '.sql-transcript .latest', /waits for T2/);
+  await shows(page, '.sql-transcript .latest', /waits for Bob/);
 });
 
 test('a pasted deadlock goes away when a statement moves, and the search finds it again', LAPTOP, async ({ page, server }) => {
@@ -73,11 +73,11 @@ test('on a phone, statements are picked, and Details leaves the consoles their r
   await open(page, server);
   await button(page, 'Clear').tap();
   const pick = (session, text) => page.getByLabel(`Pick a statement for ${session}`).selectOption(text);
-  await pick('T1', 'BEGIN');
-  await pick('T1', 'DELETE FROM items WHERE id = 1');
-  await button(page, 'T2 idle').tap();
-  await pick('T2', 'DELETE FROM items WHERE id = 1');
-  await shows(page, '.sql-heads', /T2 waiting/);
+  await pick('Alice', 'BEGIN');
+  await pick('Alice', 'DELETE FROM items WHERE id = 1');
+  await button(page, 'Bob idle').tap();
+  await pick('Bob', 'DELETE FROM items WHERE id = 1');
+  await shows(page, '.sql-heads', /Bob waiting/);
   assert.deepEqual(await axe(), []);
   await button(page, 'Details').tap();
   const [stage, bar] = await Promise.all(['.sql', '.control-bar'].map((part) => page.locator(part).boundingBox()));

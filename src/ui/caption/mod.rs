@@ -64,7 +64,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
             let text = match (begun, playing) {
                 // The stage shows what has happened so far.
                 (true, _) => "",
-                (false, true) => "The cluster has just started.",
+                (false, true) => "The run has just started.",
                 (false, false) => "Nothing has happened yet. Press Play to begin.",
             };
             html! { <p class="none">{text}</p> }

@@ -39,7 +39,7 @@ pub fn Clients(props: &ClientsProps) -> Html {
     let ClientsProps { view, history, selected } = props;
     let store = use_store();
     if view.names.clients == 0 {
-        return html! { <p class="empty">{"This cluster has no clients."}</p> };
+        return html! { <p class="empty">{"This run has no clients."}</p> };
     }
     let request = request_button(&store, view);
     if history.calls.is_empty() {

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::answers::Answers;
 use super::dialog::SqlDialog;
-use super::editor::use_editor;
+use super::editor::{Editor, use_editor};
 use super::prompt::Prompt;
 use super::settings::settings;
 use super::still::{Still, consoles_of, use_size};
@@ -19,7 +19,7 @@ use crate::player::shell::Shell;
 use crate::ui::components::lanes::LaneHead;
 use crate::ui::figure::Figure;
 use crate::ui::state::store::View;
-use crate::view::consoles::Console;
+use crate::view::consoles::{Console, Consoles};
 
 #[derive(Properties, PartialEq)]
 pub struct StageProps {
@@ -62,9 +62,7 @@ fn Workbench(StageProps { view, shell }: &StageProps) -> Html {
     let may_rewrite = may_edit && view.passage.is_none();
     let (opened, active) = (use_state(|| 0), use_state(|| 0));
     let (frame, (width, _)) = use_size();
-    let consoles = use_memo((view.step, view.digest, editor.script.clone()), |_| {
-        consoles_of(&editor.store, 0)
-    });
+    let consoles = use_consoles(view, &editor);
     let count = consoles.sessions.len().max(*opened);
     let shown = Vec::from_iter(consoles.sessions.iter().chain(&consoles.spare).take(count));
     let chosen = (*active).min(count.saturating_sub(1));
@@ -114,4 +112,21 @@ fn Workbench(StageProps { view, shell }: &StageProps) -> Html {
             </div>
         </div>
     }
+}
+
+/// Returns the consoles of this moment. Only statements name sessions, so after *Clear* it restores
+/// the names.
+#[hook]
+fn use_consoles(view: &View, editor: &Editor) -> Rc<Consoles> {
+    let names = use_mut_ref(Vec::new);
+    use_memo((view.step, view.digest, editor.script.clone()), |_| {
+        let mut consoles = consoles_of(&editor.store, 0);
+        let all = consoles.sessions.iter_mut().chain(&mut consoles.spare);
+        if editor.script.lines.is_empty() {
+            all.zip(names.borrow().clone()).for_each(|(console, name)| console.name = name);
+        } else {
+            names.replace(all.map(|console| console.name.clone()).collect());
+        }
+        consoles
+    })
 }

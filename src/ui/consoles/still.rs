@@ -23,7 +23,8 @@ pub struct StillProps {
 pub fn Still(StillProps { view, presenting, lane }: &StillProps) -> Html {
     let (frame, size) = use_size();
     let (store, typed) = (use_store(), use_typing(*lane));
-    let (mut shown, is_main) = (consoles_of(&store, *lane), store.read(|run| run.lane() == *lane));
+    let sent = use_memo((view.clone(), *lane), |_| consoles_of(&store, *lane));
+    let (mut shown, is_main) = ((*sent).clone(), store.read(|run| run.lane() == *lane));
     if let Some((name, text)) = typed {
         shown.entries.extend(unsent(&shown, shown.entries.len(), &name, text));
     }

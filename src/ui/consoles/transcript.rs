@@ -71,15 +71,10 @@ pub fn Transcript(TranscriptProps { editor, consoles, may_rewrite }: &Transcript
             </li>
         }
     };
-    // Statements that are held back come last, and have no reason for their wait.
-    let is_held = |it: &ConsoleEntry| {
-        it.tone == Tone::Trying && it.reason.is_empty() && it.number + 1 < entered
-    };
-    let latest = entries.iter().rposition(|entry| !is_held(entry));
     let past = entries
         .iter()
         .zip(0..)
-        .map(|(entry, nth)| item(entry, (Some(nth) == latest).then_some("latest")));
+        .map(|(entry, nth)| item(entry, (Some(nth) == consoles.latest).then_some("latest")));
     let future = lines.iter().enumerate().skip(entered).filter_map(|(number, line)| {
         unsent(consoles, number, &line.session, format!("{};", line.statement.text))
     });

@@ -32,6 +32,7 @@ pub fn Overview(props: &OverviewProps) -> Html {
     let OverviewProps { view } = props;
     let store = use_store();
     let info = view.info;
+    let has_graph = store.read(|player| player.source().scenario.entry.statements.is_none());
     let form = |subject| store.on(Command::Form(FormCommand::Open(subject)));
     let compare = {
         let store = store.clone();
@@ -53,7 +54,9 @@ pub fn Overview(props: &OverviewProps) -> Html {
                         </SmallButton>
                     }
                     <SmallButton onclick={form(Subject::Run)}>{"Change the run…"}</SmallButton>
-                    <SmallButton onclick={form(Subject::Network)}>{"Network conditions…"}</SmallButton>
+                    if has_graph {
+                        <SmallButton onclick={form(Subject::Network)}>{"Network conditions…"}</SmallButton>
+                    }
                     {find_button(&store)}
                     if store.read(|player| player.takes_load()) {
                         <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Load)))}>
@@ -84,14 +87,20 @@ pub fn Overview(props: &OverviewProps) -> Html {
                     }
                 </details>
             }
-            <p class="empty">{"Select a node, a link or a message to see its details."}</p>
+            if has_graph {
+                <p class="empty">{"Select a node, a link or a message to see its details."}</p>
+            }
             <details class="twin" open=true>
                 <summary>{"Stage as text"}</summary>
                 {nodes(&store, view)}
-                {conditions(view)}
-                {messages(&store, view)}
+                if has_graph {
+                    {conditions(view)}
+                    {messages(&store, view)}
+                }
             </details>
-            <Legend view={view.clone()} />
+            if has_graph {
+                <Legend view={view.clone()} />
+            }
         </article>
     }
 }

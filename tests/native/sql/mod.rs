@@ -6,4 +6,5 @@ mod answers;
 mod reading;
 mod recordings;
 mod scenarios;
+mod pictures;
 mod command;

@@ -1,19 +1,18 @@
 //! SQL as a scenario: typing, branches, errors in the text, and pictures.
 
-use interleave::draw::{Point, Theme, consoles, svg};
 use interleave::player::command::{Command, Presentation};
 use interleave::player::lab::Lab;
 use interleave::player::query::Query;
 use interleave::player::shell::Shell;
 use interleave::player::source::open_text;
-use interleave::scenario::staging::Staging;
 use interleave::scenario::{library, parse, parse_full};
 use interleave::view::consoles::Consoles;
 use interleave_exercise::sql::{self, Typed};
 use interleave_exercise::starter;
+use interleave_sim::statement;
 use interleave_sql::{Dialect, Level};
 
-use super::support::{TABLE, read, recorded, text_of};
+use super::support::{TABLE, read};
 
 fn open(text: &str) -> Lab {
     Lab::new(open_text(text).expect(text), Shell::new(Query::parse("").0, false), || 0.0)
@@ -113,61 +112,9 @@ fn an_error_in_a_statement_has_the_line_and_column_of_the_scenario() {
 }
 
 #[test]
-fn a_rolled_back_row_says_so_and_values_stay_text() {
-    let text =
-        "CREATE TABLE t (id INT PRIMARY KEY, s TEXT); INSERT INTO t VALUES (1, '<b>&'), (2, '');
-        BEGIN; INSERT INTO t VALUES (3, ''); ROLLBACK; -- T1";
-    let shown = read(text, Dialect::Postgres).run().unwrap().consoles();
-    let file = svg::write(&consoles::inside(&shown, &Staging::default(), 400.0), Theme::Light);
-    assert!(
-        file.contains("rolled back") && file.contains("&lt;b&gt;&amp;") && !file.contains("<b>")
-    );
-}
-
-#[test]
-fn the_picture_marks_the_rows_that_a_select_returns_and_fits_its_stage() {
-    for dialect in Dialect::ALL {
-        for schedule in &recorded("random", dialect)[..60] {
-            let mut script = read(&text_of(schedule), dialect);
-            script.lines.truncate(script.lines.len() * 2 / 3);
-            let shown = script.run().unwrap().consoles();
-            for (session, console) in shown.sessions.iter().enumerate() {
-                let asked =
-                    read(&format!("{script}SELECT COUNT(s) FROM a; -- {}", console.name), dialect)
-                        .run()
-                        .unwrap();
-                let answer = asked
-                    .steps
-                    .iter()
-                    .find(|it| it.number == script.lines.len())
-                    .map(|it| asked.brief(it));
-                let rows = shown
-                    .rows
-                    .iter()
-                    .filter(|row| row.title.starts_with("a,"))
-                    .flat_map(|row| &row.versions);
-                let seen = rows.filter(|it| {
-                    it.values != "deleted" && it.readers.iter().any(|it| it.0 == session)
-                });
-                // The query may have waited or failed.
-                if let Some(Ok(count)) = answer.map(|it| it.parse::<usize>())
-                    && !asked.consoles().is_deadlock
-                {
-                    assert_eq!(seen.count(), count, "{} in\n{script}", console.name);
-                }
-            }
-            for (width, height) in [(390.0, 300.0), (720.0, 330.0)] {
-                let drawing = consoles::stage(&shown, &Staging::default(), (width, height));
-                drawing.placed(Point::default()).visit_texts(
-                    Point::default(),
-                    &mut |text, area| {
-                        assert!(
-                            area.at.x + area.width <= width && area.at.y + area.height <= height,
-                            "{text:?}"
-                        );
-                    },
-                );
-            }
-        }
+fn only_a_system_with_consoles_takes_a_statement() {
+    for (system, is_taken) in [("sql", true), ("saga", false), ("raft", false)] {
+        let mut run = open(&format!("interleave 1\n{system}\n")).read().session().fork();
+        assert_eq!(run.act(statement::action("T1> BEGIN;".into())).is_ok(), is_taken, "{system}");
     }
 }

@@ -26,16 +26,19 @@ const WIDE: f64 = 640.0;
 /// The words by which authors name the parts, the most urgent first.
 const TOPICS: [&str; 3] = ["waits", "locks", "versions"];
 
+/// A drawing with its topic.
+type Block = (&'static str, Drawing);
+
 /// Draws a whole stage.
 pub fn stage(consoles: &Consoles, staging: &Staging, (width, height): (f64, f64)) -> Drawing {
     let mut drawing = Drawing::new(width, height, consoles.title.clone());
     let (corner, width, height) = (Point::new(MARGIN, 4.0), width - 2.0 * MARGIN, height - 8.0);
     let (left, right, at) = if drawing.width >= WIDE {
         let half = (width / 2.0 - GAP).floor();
-        let right = fitted(blocks(consoles, staging, half), half, height);
+        let right = fitted(consoles, staging, half, height);
         (transcript::draw(consoles, half, height), right, corner.moved(width - half, 0.0))
     } else {
-        let below = fitted(blocks(consoles, staging, width), width, height * 0.6);
+        let below = fitted(consoles, staging, width, height * 0.6);
         let top = height - below.height;
         (transcript::draw(consoles, width, top - GAP), below, corner.moved(0.0, top))
     };
@@ -45,12 +48,16 @@ pub fn stage(consoles: &Consoles, staging: &Staging, (width, height): (f64, f64)
 
 /// Draws everything but the consoles, as high as it needs to be.
 pub fn inside(consoles: &Consoles, staging: &Staging, width: f64) -> Drawing {
-    fitted(blocks(consoles, staging, width), width, f64::INFINITY)
+    fitted(consoles, staging, width, f64::INFINITY)
 }
 
-fn blocks(consoles: &Consoles, staging: &Staging, width: f64) -> Vec<(&'static str, Drawing)> {
-    let mut parts =
-        Vec::from_iter(TOPICS.into_iter().zip([waits::blocks, locks::blocks, versions::blocks]));
+fn blocks(consoles: &Consoles, staging: &Staging, width: f64, is_brief: bool) -> Vec<Block> {
+    let drawn = [
+        waits::blocks(consoles, width),
+        locks::blocks(consoles, width),
+        versions::blocks(consoles, width, is_brief),
+    ];
+    let mut parts = Vec::from_iter(TOPICS.into_iter().zip(drawn));
     // Locks matter most while a session waits, or while all sessions see the same rows.
     if consoles.arrows.is_empty() && !consoles.rows.iter().all(|row| row.is_plain()) {
         parts.swap(1, 2);
@@ -60,19 +67,27 @@ fn blocks(consoles: &Consoles, staging: &Staging, width: f64) -> Vec<(&'static s
     parts.retain(|(topic, _)| {
         (is_shown(topic) || !is_chosen) && !staging.hides(None, Part::Topic(topic))
     });
-    let drawn = parts.into_iter().map(|(topic, draw)| (topic, draw(consoles, width)));
-    drawn.flat_map(|(topic, blocks)| blocks.into_iter().map(move |block| (topic, block))).collect()
+    parts
+        .into_iter()
+        .flat_map(|(topic, blocks)| blocks.into_iter().map(move |block| (topic, block)))
+        .collect()
 }
 
 /// Stacks the blocks that fit, and names what is left out.
-fn fitted(blocks: Vec<(&'static str, Drawing)>, width: f64, height: f64) -> Drawing {
-    let needed = blocks.iter().map(|(_, block)| block.height + GAP).sum::<f64>() - GAP;
-    let room = if needed <= height { height } else { height - LINE };
+fn fitted(consoles: &Consoles, staging: &Staging, width: f64, height: f64) -> Drawing {
+    let fits = |all: &[Block]| {
+        all.iter().map(|(_, block)| block.height + GAP).sum::<f64>() - GAP <= height
+    };
+    let mut all = blocks(consoles, staging, width, false);
+    if !fits(&all) {
+        all = blocks(consoles, staging, width, true);
+    }
+    let room = if fits(&all) { height } else { height - LINE };
     let (mut drawing, mut left_out) =
         (Drawing::new(width, 0.0, "Waits, locks and versions"), Vec::new());
-    for (topic, block) in blocks {
+    for (topic, block) in all {
         let top = if drawing.elements.is_empty() { 0.0 } else { drawing.height + GAP };
-        if top + block.height > room || topic == "locks" && left_out.contains(&topic) {
+        if top + block.height > room || left_out.contains(&topic) {
             left_out.push(topic);
             continue;
         }

@@ -1,6 +1,7 @@
 //! The versions of each row as a chain of cards, with the sessions that see them.
 
-use interleave_model::view::consoles::{Consoles, RowVersion, VersionedRow};
+use interleave_model::sort::SortShort;
+use interleave_model::view::consoles::{Console, Consoles, RowVersion, VersionedRow};
 
 use super::marks::{CHIP, LINE, SIZE, SMALL, arrow, chip, chip_width, colour, paragraph, titled};
 use crate::{Colour, Drawing, Element, Point, text};
@@ -10,14 +11,15 @@ const CARD: (f64, f64) = (140.0, 220.0);
 const JOINT: f64 = 20.0;
 const PADDING: f64 = 6.0;
 
-pub fn blocks(consoles: &Consoles, width: f64) -> Vec<Drawing> {
-    let mut blocks = Vec::new();
+/// With `is_brief`, each row gets only one line of cards.
+pub fn blocks(consoles: &Consoles, width: f64, is_brief: bool) -> Vec<Drawing> {
+    let (mut blocks, mut plain_rows) = (Vec::new(), Vec::new());
     for row in &consoles.rows {
         // A few rows have room for their cards in any case.
-        if row.is_plain() && consoles.rows.len() > 2 {
-            blocks.push(plain(row, width));
+        if row.is_plain() && (is_brief || consoles.rows.len() > 2) {
+            plain_rows.push(plain(row, width));
         } else {
-            blocks.extend(chain(consoles, row, width));
+            blocks.extend(chain(consoles, row, width, is_brief));
         }
     }
     if let Some(horizon) = &consoles.horizon {
@@ -25,6 +27,7 @@ pub fn blocks(consoles: &Consoles, width: f64) -> Vec<Drawing> {
         paragraph(&mut block, horizon, SMALL, false, Colour::Ink2);
         blocks.push(block);
     }
+    blocks.extend(plain_rows);
     blocks
 }
 
@@ -49,26 +52,34 @@ fn plain(VersionedRow { title, versions, .. }: &VersionedRow, width: f64) -> Dra
 }
 
 /// Returns a block for each line of cards.
-fn chain(consoles: &Consoles, row: &VersionedRow, width: f64) -> Vec<Drawing> {
+fn chain(consoles: &Consoles, row: &VersionedRow, width: f64, is_brief: bool) -> Vec<Drawing> {
     let across =
         (((width + JOINT) / (CARD.0 + JOINT)) as usize).clamp(1, row.versions.len().max(2));
     let pitch = ((width - 2.0 + JOINT) / across as f64).min(CARD.1 + JOINT).floor();
     let mut blocks = Vec::new();
-    for versions in row.versions.chunks(across) {
-        let mut block = titled(
-            &format!("{}{}", row.title, if blocks.is_empty() { "" } else { ", continued" }),
-            width,
-        );
+    let count = row.versions.len();
+    let shown = most_telling(row, if is_brief { across } else { count });
+    for line in shown.chunks(across) {
+        let mut title = row.title.clone();
+        if shown.len() < count {
+            title += &format!(": {} of {count} versions", shown.len());
+        } else if !blocks.is_empty() {
+            title += ", continued";
+        }
+        let mut block = titled(&title, width);
         let top = block.height;
-        for (place, version) in versions.iter().enumerate() {
-            let (at, card) = (
-                Point::new(1.0 + pitch * place as f64, top),
-                card(consoles, version, pitch - JOINT),
-            );
-            block.elements.extend(
-                (place > 0 && !is_rolled_back(&versions[place - 1]))
-                    .then(|| arrow(at.moved(-JOINT, 18.0), JOINT - 1.0, Colour::Ink2)),
-            );
+        for (column, &place) in line.iter().enumerate() {
+            let (version, at) =
+                (&row.versions[place], Point::new(1.0 + pitch * column as f64, top));
+            let card = card(consoles, version, pitch - JOINT);
+            if column > 0 && !version.is_rolled_back {
+                let joint = arrow(at.moved(-JOINT, 18.0), JOINT - 1.0, Colour::Ink2);
+                block.push(if line[column - 1] + 1 < place {
+                    joint.dashed(2.0, 2.0)
+                } else {
+                    joint
+                });
+            }
             block.height = block.height.max(top + card.height);
             block.push(card.placed(at));
         }
@@ -84,11 +95,21 @@ fn chain(consoles: &Consoles, row: &VersionedRow, width: f64) -> Vec<Drawing> {
     blocks
 }
 
+/// Returns the places of up to `count` versions: the newest, those that sessions see, and recent ones.
+fn most_telling(VersionedRow { versions, .. }: &VersionedRow, count: usize) -> Vec<usize> {
+    let newest = versions.iter().rposition(|version| !version.is_rolled_back);
+    let mut places = Vec::from_iter((0..versions.len()).rev());
+    places.sort_short_by_key(|&place| (Some(place) != newest, versions[place].readers.is_empty()));
+    places.truncate(count);
+    places.sort_short_by_key(|&place| place);
+    places
+}
+
 fn card(consoles: &Consoles, version: &RowVersion, width: f64) -> Drawing {
-    let RowVersion { values, writer, stamps, status, readers } = version;
+    let RowVersion { values, writer, stamps, status, is_rolled_back, readers } = version;
     let mut card = Drawing::new(width, PADDING, "");
     tag(&mut card, values, "", writer.map_or(Colour::Plain, colour), PADDING);
-    if is_rolled_back(version) {
+    if *is_rolled_back {
         let (from, to) = (Point::new(PADDING, card.height), Point::new(width - PADDING, PADDING));
         card.push(Element::line(from, to).stroke(Colour::OnGen, 1.5));
     }
@@ -105,20 +126,12 @@ fn card(consoles: &Consoles, version: &RowVersion, width: f64) -> Drawing {
         let stem = Point::new(width / 2.0, card.height);
         card.push(Element::line(stem, stem.moved(0.0, 5.0)).stroke(colour(*session), 3.0));
         card.height += 5.0;
-        tag(
-            &mut card,
-            &format!("{} sees this", consoles.sessions[*session].name),
-            why,
-            colour(*session),
-            0.0,
-        );
+        let Console { name, has_failed, .. } = &consoles.sessions[*session];
+        let verb = if *has_failed { "saw" } else { "sees" };
+        tag(&mut card, &format!("{name} {verb} this"), why, colour(*session), 0.0);
     }
     card.height += 2.0;
     card
-}
-
-fn is_rolled_back(version: &RowVersion) -> bool {
-    version.status == "rolled back"
 }
 
 /// Adds bold words and a remark on a colour.

@@ -12,6 +12,8 @@ pub struct Consoles {
     pub spare: Vec<Console>,
     /// The statements and answers of all sessions, in their order.
     pub entries: Vec<ConsoleEntry>,
+    /// The index of the newest entry. Statements that are held back may follow it.
+    pub latest: Option<usize>,
     /// Who waits for whom, and other dependencies between the sessions.
     pub arrows: Vec<Dependency>,
     /// True if the arrows and locks are those of a deadlock that the last statement has ended.
@@ -28,6 +30,8 @@ pub struct Console {
     pub name: String,
     /// `transaction 101`.
     pub status: String,
+    /// True if an error has aborted its transaction, so that it can read no more.
+    pub has_failed: bool,
     /// Statements that make sense next.
     pub suggestions: Vec<String>,
 }
@@ -79,7 +83,7 @@ pub struct LockSpan {
 pub struct VersionedRow {
     /// `items, id = 1`.
     pub title: String,
-    /// The oldest first.
+    /// The oldest first, and those that were rolled back last.
     pub versions: Vec<RowVersion>,
     /// The sessions that see none of them, and why.
     pub hidden_from: Vec<(usize, String)>,
@@ -95,6 +99,7 @@ pub struct RowVersion {
     pub stamps: [String; 2],
     /// `not committed`.
     pub status: &'static str,
+    pub is_rolled_back: bool,
     /// The sessions that see it, and why. The reason is empty where it is obvious.
     pub readers: Vec<(usize, String)>,
 }

@@ -5,6 +5,7 @@ use crate::dialect::{Dialect, Level};
 use crate::engine::Write;
 use crate::query::Action;
 use crate::transactions::Status;
+use crate::value::Row;
 
 /// A change of a row that matches the condition of a query, before or after it.
 pub struct Sighting<'a> {
@@ -51,7 +52,10 @@ impl Database {
                     && matched[0]
                     && transactions.commit_of(txn).is_some_and(|commit| commit <= reader.commits);
                 if matched != [false; 2] {
-                    let is_missed = !is_committed && !is_dirty && !has_followed;
+                    let is_missed = !is_committed
+                        && !is_dirty
+                        && !has_followed
+                        && !self.has_overwritten(reader, writer, write);
                     sightings.push(Sighting {
                         reader,
                         writer,
@@ -64,6 +68,22 @@ impl Database {
             }
         }
         sightings
+    }
+
+    /// Returns true if the reader's transaction has written the same row in between. Its own version
+    /// then shows the other change too, whatever its snapshot says.
+    fn has_overwritten(&self, reader: &Step, writer: &Step, write: &Write) -> bool {
+        let (Some(query), Some(new)) = (&reader.query, &write.new) else { return false };
+        let is_same_row =
+            |old: &Row| query.definition().key_columns().iter().all(|&it| old[it] == new[it]);
+        let commit = writer.txn.and_then(|txn| self.transactions().commit_of(txn));
+        let between = self.steps.iter().filter(|step| {
+            step.txn == reader.txn
+                && step.table() == reader.table()
+                && step.number < reader.number
+                && commit.is_some_and(|commit| commit <= step.commits)
+        });
+        between.flat_map(|step| &step.effects.writes).flat_map(|own| &own.old).any(is_same_row)
     }
 
     /// Returns true if a transaction had not ended when a step did.

@@ -38,6 +38,16 @@ impl Database {
         self.events.iter().map(of_event).chain(held_back).collect()
     }
 
+    pub(super) fn latest_entry(&self) -> Option<usize> {
+        let held = self.held_back.len();
+        match self.held_back.last() {
+            Some(step) if step.number + 1 == self.steps.len() + held => {
+                Some(self.events.len() + held - 1)
+            }
+            _ => self.events.len().checked_sub(1),
+        }
+    }
+
     fn answered(&self, step: &Step) -> ConsoleEntry {
         let (dialect, mut table) = (self.dialect(), Vec::new());
         let (answer, tone) = match &step.outcome {

@@ -35,6 +35,7 @@ impl Database {
         let mut all = order.iter().map(|&(session, name)| Console {
             name: name.to_string(),
             status: self.status(session),
+            has_failed: session < self.sessions.len() && self.has_failed(session),
             suggestions: [self.control_suggestions(session), queries.clone()].concat(),
         });
         let mut consoles = Consoles {
@@ -42,6 +43,7 @@ impl Database {
             sessions: all.by_ref().take(shown).collect(),
             spare: all.collect(),
             entries: self.entries(),
+            latest: self.latest_entry(),
             arrows: arrows(engine),
             is_deadlock: self.deadlock.is_some(),
             indexes: (0..self.schema.tables.len()).flat_map(|table| engine.locks(table)).collect(),

@@ -121,10 +121,12 @@ impl Database {
                     "was committed later"
                 };
                 format!(" The {snapshot} hides {other}'s change, which {why}.")
-            } else if !sighting.is_missed && !transactions.sees(me, writer) {
-                format!(" It uses the newest rows, although the {snapshot} hides {other}'s change.")
-            } else {
+            } else if sighting.is_missed || transactions.sees(me, writer) {
                 return None;
+            } else if step.effects.snapshot.is_some() {
+                format!(" That includes {other}'s change, because its own write has built on it.")
+            } else {
+                format!(" It uses the newest rows, although the {snapshot} hides {other}'s change.")
             })
         })
     }
@@ -134,7 +136,7 @@ fn deed(step: &Step, query: &Query) -> String {
     let written = count_rows(step.effects.writes.len());
     match (&query.action, &step.outcome) {
         (Action::Insert { .. }, _) if step.effects.writes.iter().any(|it| it.old.is_some()) => {
-            format!("finds the key taken, and writes {written}")
+            format!("writes {written}, as the key is taken")
         }
         (Action::Insert { .. }, _) => format!("inserts {written}"),
         (Action::Update, _) if step.effects.writes.len() < step.effects.rows.len() => {

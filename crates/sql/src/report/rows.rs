@@ -20,7 +20,7 @@ impl Database {
             chains.sort_short_by_key(|chain| table.key(table.key_columns(), &chain[0].values));
             rows.extend(chains.iter().map(|chain| self.versioned_row(table, chain)));
         }
-        rows.sort_short_by_key(VersionedRow::is_plain);
+        rows.sort_short_by_key(|row| (!is_contested(row), row.is_plain()));
         rows
     }
 
@@ -48,6 +48,7 @@ impl Database {
                 None => {}
             }
         }
+        row.versions.sort_short_by_key(|version| version.is_rolled_back);
         row
     }
 
@@ -81,15 +82,13 @@ impl Database {
             writer: transactions[version.writer].session,
             stamps,
             status,
+            is_rolled_back: transactions[version.writer].status == Status::RolledBack,
             readers: Vec::new(),
         }
     }
 
-    /// The version that a plain `SELECT` of a session would show now, and why. `None` if it would fail.
+    /// The version that a plain `SELECT` of a session would show now, and why.
     fn view_of(&self, session: usize, chain: &[Version]) -> Option<(Option<usize>, String)> {
-        if self.has_failed(session) {
-            return None;
-        }
         let (transactions, me) = (self.transactions(), self.sessions[session].txn);
         let level = self.dialect().pick(None, Some(self.level_of(session)));
         let sees = |writer: Txn| match me {
@@ -110,6 +109,14 @@ impl Database {
             }
             _ => format!("{} began after the {snapshot}", name(writer)),
         };
+        if self.has_failed(session) {
+            // It reads no more, but a change that its snapshot has missed can explain its failure.
+            let place = chain.iter().rposition(|it| is_alive(&it.writer) && sees(it.writer))?;
+            let missed = chain[place]
+                .ender
+                .filter(|&it| transactions.commit_of(it).is_some() && !sees(it))?;
+            return self.level_of(session).is_repeatable().then(|| (Some(place), why_not(missed)));
+        }
         let Some(place) = chain.iter().rposition(|version| sees(version.writer)) else {
             return Some((None, why_not(Some(chain[0].writer).filter(is_alive)?)));
         };
@@ -125,4 +132,10 @@ impl Database {
             None => (Some(place), String::new()),
         })
     }
+}
+
+/// Returns true if the sessions see a row in different ways, or for a special reason.
+fn is_contested(row: &VersionedRow) -> bool {
+    let mut readers = row.versions.iter().flat_map(|version| &version.readers);
+    readers.any(|(_, why)| !why.is_empty() || !row.hidden_from.is_empty())
 }
