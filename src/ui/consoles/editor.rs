@@ -65,7 +65,7 @@ impl Editor {
 
     pub fn tell(&self, notes: &[String]) {
         if !notes.is_empty() {
-            self.store.send(Command::Notify(notes.join(" "), false));
+            self.store.send(Command::Notify(notes.join(" ").replace('`', "\""), false));
         }
     }
 }

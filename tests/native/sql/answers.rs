@@ -140,3 +140,12 @@ fn an_order_of_the_longest_script_can_be_read_again() {
     let (_, order) = searched(&read(&text, Postgres)).findings().remove(0);
     assert_eq!(read(&order.to_string(), Postgres).lines.len(), 8);
 }
+
+#[test]
+fn a_read_that_misses_part_of_a_change_names_the_row() {
+    let text = "BEGIN; SELECT * FROM t; -- T1\nUPDATE t SET v = v + 5; -- T2
+        UPDATE t SET v = v + 1 WHERE id = 1; SELECT * FROM t; -- T1";
+    let db = read(&format!("{TABLE}{text}"), MySql).run().unwrap();
+    assert_eq!(db.brief(&db.steps[4]), "1|16 2|20");
+    assert!(db.narrate(db.events[4]).1.contains("hides T2's change of the row id = 2"));
+}

@@ -47,6 +47,13 @@ fn the_number_of_a_session_can_be_long() {
 }
 
 #[test]
+fn a_prompt_can_have_any_name_with_a_capital() {
+    let script =
+        read("Ann> BEGIN;\nBen> BEGIN;\nSQL> SELECT 1 FROM t WHERE\nState> 'start';", MySql);
+    assert_eq!(script.sessions(), ["Ann".into(), "Ben".into()]);
+}
+
+#[test]
 fn a_doubt_about_the_sessions_is_told() {
     let notes = Pasted::read("-- T1\nBEGIN;\n-- in another terminal\nBEGIN;", MySql).unwrap().notes;
     assert!(notes[0].contains("line 3 names no session") && notes[1].contains("only one session"));

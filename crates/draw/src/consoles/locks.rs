@@ -14,7 +14,7 @@ const KEY: f64 = 55.0;
 const WIDEST_KEY: f64 = 130.0;
 const BAR: f64 = 19.0;
 
-/// A long index continues in further blocks. Those without a lock are left out.
+/// A long index continues in further blocks. Those in which no lock begins are left out.
 pub fn blocks(consoles: &Consoles, width: f64) -> Vec<Drawing> {
     let mut blocks = Vec::new();
     for index in &consoles.indexes {
@@ -42,7 +42,7 @@ pub fn blocks(consoles: &Consoles, width: f64) -> Vec<Drawing> {
             let edge = |place: usize| {
                 head + stretch * needs(places.start..place.clamp(places.start, places.end))
             };
-            if index.locks.iter().any(|lock| overlaps(lock, &places)) {
+            if index.locks.iter().any(|lock| places.contains(&lock.places[0])) {
                 let mut block = titled(&std::mem::take(&mut title), width);
                 keys(&mut block, index, places.clone(), &edge);
                 bars(&mut block, consoles, index, &places, &edge);

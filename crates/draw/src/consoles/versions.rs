@@ -99,7 +99,9 @@ fn chain(consoles: &Consoles, row: &VersionedRow, width: f64, is_brief: bool) ->
 fn most_telling(VersionedRow { versions, .. }: &VersionedRow, count: usize) -> Vec<usize> {
     let newest = versions.iter().rposition(|version| !version.is_rolled_back);
     let mut places = Vec::from_iter((0..versions.len()).rev());
-    places.sort_short_by_key(|&place| (Some(place) != newest, versions[place].readers.is_empty()));
+    places.sort_short_by_key(|&place| {
+        (Some(place) != newest, versions[place].readers.is_empty(), versions[place].is_rolled_back)
+    });
     places.truncate(count);
     places.sort_short_by_key(|&place| place);
     places

@@ -109,6 +109,18 @@ impl Database {
         self.sightings(step).iter().rev().find_map(|sighting| {
             let (me, writer) = (step.txn?, sighting.writer.txn?);
             let other = &transactions[writer].name;
+            let mut change = format!("{other}'s change");
+            if self
+                .steps
+                .iter()
+                .filter(|it| it.txn == Some(writer))
+                .flat_map(|it| &it.effects.writes)
+                .count()
+                > 1
+            {
+                let row = sighting.write.old.as_ref().or(sighting.write.new.as_ref())?;
+                change += &format!(" of {}", step.query.as_ref()?.definition().name_row(row));
+            }
             Some(if sighting.is_dirty {
                 format!(" That includes a change which {other} has not committed.")
             } else if sighting.is_missed
@@ -120,13 +132,16 @@ impl Database {
                 } else {
                     "was committed later"
                 };
-                format!(" The {snapshot} hides {other}'s change, which {why}.")
+                format!(" The {snapshot} hides {change}, which {why}.")
             } else if sighting.is_missed || transactions.sees(me, writer) {
                 return None;
             } else if step.effects.snapshot.is_some() {
-                format!(" That includes {other}'s change, because its own write has built on it.")
+                format!(
+                    " That includes {change}, because {} has since written that row.",
+                    self.name(step.session)
+                )
             } else {
-                format!(" It uses the newest rows, although the {snapshot} hides {other}'s change.")
+                format!(" It uses the newest rows, although the {snapshot} hides {change}.")
             })
         })
     }

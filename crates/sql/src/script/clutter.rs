@@ -231,6 +231,15 @@ fn prompt(line: &str) -> Option<(Option<String>, &str)> {
     let session = session_in(head)
         .or(place_in(head).filter(|_| has_colon && !head.contains([';', '\'', '"', '-', '/'])))
         .filter(|(_, rest)| is_word && word(rest).0.is_empty());
+    let is_own_name = head.starts_with(char::is_uppercase) && is_valid_name(head) && !is_mysql;
+    if session.is_none()
+        && is_own_name
+        && line[head.len()..].starts_with('>')
+        && rest.trim_start().starts_with(char::is_alphabetic)
+        && is_verb(word(rest).0)
+    {
+        return Some((Some(head.to_string()), rest));
+    }
     // A condition such as `c1 > 5` can begin a line too.
     let is_named =
         session.is_some() && (has_colon || rest.trim().is_empty() || is_verb(word(rest).0));
