@@ -174,7 +174,8 @@ fn crash_partition_request_and_drop_are_among_a_few_main_actions() {
                         false if node.is_absent() => has("Start"),
                         false => has(if node.up { "Crash" } else { "Restart" }),
                     };
-                    own && (has("Cut off") || has("Reconnect"))
+                    let has_links = scene.nodes.len() > 1;
+                    own && (has("Cut off") || has("Reconnect")) == has_links
                 }
                 Selection::Link(..) => has("Cut") || has("Restore"),
                 Selection::Message(_) => has("Drop"),
