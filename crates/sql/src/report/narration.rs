@@ -108,6 +108,9 @@ impl Database {
             (self.transactions(), self.dialect().pick("snapshot", "read view"));
         self.sightings(step).iter().rev().find_map(|sighting| {
             let (me, writer) = (step.txn?, sighting.writer.txn?);
+            if !sighting.is_dirty && !sighting.is_missed && transactions.sees(me, writer) {
+                return None;
+            }
             let other = &transactions[writer].name;
             let mut change = format!("{other}'s change");
             if self
@@ -133,7 +136,7 @@ impl Database {
                     "was committed later"
                 };
                 format!(" The {snapshot} hides {change}, which {why}.")
-            } else if sighting.is_missed || transactions.sees(me, writer) {
+            } else if sighting.is_missed {
                 return None;
             } else if step.effects.snapshot.is_some() {
                 format!(
