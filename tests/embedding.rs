@@ -62,6 +62,10 @@ fn an_author_chooses_what_to_try() {
         [pair("Crash the leader", "crash leader"), pair("c1 put x 1", "c1 put x 1")]
     );
     assert_eq!(tries("?try=;"), []);
+    assert_eq!(
+        tries("?try=Bob's: B> SELECT 'a; b'; A> SELECT ': ;';"),
+        [pair("Bob's", "B> SELECT 'a; b'"), pair("A> SELECT ': ;'", "A> SELECT ': ;'")]
+    );
     assert_eq!(fine("?poster=1.2s").poster.as_deref(), Some("1.2s"));
 }
 

@@ -178,6 +178,8 @@ fn a_semicolon_in_a_value_does_not_split_a_button() {
     for (action, parts) in [
         ("n1 broadcast a;b", &["n1 broadcast a;b"][..]),
         (r#"n1 broadcast "a\"; b\\"; heal"#, &[r#"n1 broadcast "a\"; b\\""#, "heal"]),
+        (r"A> SELECT 'it\'s; a'; B> END", &[r"A> SELECT 'it\'s; a'", "B> END"]),
+        (r"A> SELECT 'c:\'; B> SELECT 'a''; b';", &[r"A> SELECT 'c:\'", "B> SELECT 'a''; b';"]),
         ("crash n1;heal;crash n2", &["crash n1", "heal", "crash n2"]),
     ] {
         let button = Suggestion { text: String::new(), action: action.to_string() };

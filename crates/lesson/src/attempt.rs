@@ -88,26 +88,23 @@ impl Suggestion {
     /// Splits the action at each `;`, except in quotes and in a last word such as `a;b`.
     pub fn parts(&self) -> impl Iterator<Item = &str> {
         let (mut is_quoted, mut before, mut end) = (false, ' ', 0);
-        let (mut is_sql, mut quote) = (statement::split(self.action.trim_start()).is_some(), None);
+        let mut sql_end = statement::length(&self.action);
         let separates = move |letter: char| {
             end += letter.len_utf8();
-            if is_sql && matches!(letter, '\'' | '"') && quote.is_none_or(|open| open == letter) {
-                quote = quote.xor(Some(letter));
-            } else if letter == '"' && !is_sql {
+            if end <= sql_end {
+                return false;
+            }
+            if letter == '"' {
                 is_quoted = before == if is_quoted { '\\' } else { ' ' };
             }
             before = if before == '\\' && letter == '\\' { '"' } else { letter };
             let is_action =
                 |next: &str| next.contains(char::is_whitespace) || VERBS.contains(&next);
             let rest = &self.action[end..];
-            if letter != ';'
-                || is_quoted
-                || quote.is_some()
-                || !rest.split(';').next().is_some_and(is_action)
-            {
+            if letter != ';' || is_quoted || !rest.split(';').next().is_some_and(is_action) {
                 return false;
             }
-            is_sql = statement::split(rest.trim_start()).is_some();
+            sql_end = end + statement::length(rest);
             true
         };
         self.action.split(separates).map(str::trim)

@@ -5,6 +5,7 @@
 
 use interleave_draw::text;
 use interleave_scenario::lex::is_hidden;
+use interleave_sim::statement;
 
 /// The allowed values of a parameter.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -230,13 +231,23 @@ impl Query {
 }
 
 /// Parses `Crash the leader: crash leader; heal` as two actions, of which the first has a name.
-fn tries(list: &str) -> Vec<(String, String)> {
-    let actions = list.split(';').map(str::trim).filter(|action| !action.is_empty());
-    let named = actions.map(|action| {
-        let (name, action) = action.split_once(": ").unwrap_or((action, action));
-        (text::clip(name, 14.0, false, TRY_WIDTH).to_string(), action.trim().to_string())
-    });
-    named.take(MAX_TRIES).collect()
+fn tries(mut list: &str) -> Vec<(String, String)> {
+    let mut tries = Vec::new();
+    while !list.is_empty() && tries.len() < MAX_TRIES {
+        list = list.trim_start();
+        let first = list.split(';').next().unwrap_or(list);
+        let is_in_sql = |name: &str| statement::split(name).is_some() && name.contains(['\'', '"']);
+        let name = first.trim_end().split_once(": ").map(|it| it.0).filter(|it| !is_in_sql(it));
+        let start = name.map_or(0, |name| name.len() + ": ".len());
+        let end = first.len().max(start + statement::length(&list[start..]));
+        let action = list[start..end].trim();
+        if !action.is_empty() {
+            let label = text::clip(name.unwrap_or(action), 14.0, false, TRY_WIDTH);
+            tries.push((label.to_string(), action.to_string()));
+        }
+        list = list.get(end + 1..).unwrap_or_default();
+    }
+    tries
 }
 
 /// The theme of that name, if there is one.

@@ -29,6 +29,32 @@ pub fn split(line: &str) -> Option<(&str, &str)> {
         .filter(|it| !name.is_empty() && it.1.starts_with(char::is_whitespace))
 }
 
+/// Returns the length of the statement that begins a list of actions, up to its `;`, or 0 if another
+/// action comes first.
+pub fn length(list: &str) -> usize {
+    if split(list.trim_start()).is_none() {
+        return 0;
+    }
+    // Only MySQL escapes a quote with a backslash. The wrong reading leaves a quote open.
+    let (end, is_closed) = first_semicolon(list, true);
+    if is_closed { end } else { first_semicolon(list, false).0 }
+}
+
+/// Returns the place of the first `;` outside quotes, or the end, and whether all quotes are closed.
+fn first_semicolon(text: &str, has_escapes: bool) -> (usize, bool) {
+    let (mut end, mut quote, mut bytes) = (text.len(), None, text.bytes().enumerate());
+    while let Some((place, byte)) = bytes.next() {
+        match (quote, byte) {
+            (None, b';') => end = end.min(place),
+            (None, b'\'' | b'"' | b'`') => quote = Some(byte),
+            (Some(_), b'\\') if has_escapes => _ = bytes.next(),
+            (Some(open), _) if open == byte => quote = None,
+            _ => {}
+        }
+    }
+    (end, quote.is_none())
+}
+
 pub fn is_setup(console: &str) -> bool {
     console.eq_ignore_ascii_case(SETUP)
 }
