@@ -26,9 +26,6 @@ const WIDE: f64 = 640.0;
 /// The words by which authors name the parts, the most urgent first.
 const TOPICS: [&str; 3] = ["waits", "locks", "versions"];
 
-/// A drawing with its topic.
-type Block = (&'static str, Drawing);
-
 /// Draws a whole stage.
 pub fn stage(consoles: &Consoles, staging: &Staging, (width, height): (f64, f64)) -> Drawing {
     let mut drawing = Drawing::new(width, height, consoles.title.clone());
@@ -51,38 +48,42 @@ pub fn inside(consoles: &Consoles, staging: &Staging, width: f64) -> Drawing {
     fitted(consoles, staging, width, f64::INFINITY)
 }
 
-fn blocks(consoles: &Consoles, staging: &Staging, width: f64, is_brief: bool) -> Vec<Block> {
-    let drawn = [
-        waits::blocks(consoles, width),
-        locks::blocks(consoles, width),
-        versions::blocks(consoles, width, is_brief),
-    ];
-    let mut parts = Vec::from_iter(TOPICS.into_iter().zip(drawn));
+/// The topics to show, in their order.
+fn topics(consoles: &Consoles, staging: &Staging) -> Vec<&'static str> {
+    let mut topics = TOPICS.to_vec();
     // Locks matter most while a session waits, or while all sessions see the same rows.
     if consoles.arrows.is_empty() && !consoles.rows.iter().all(|row| row.is_plain()) {
-        parts.swap(1, 2);
+        topics.swap(1, 2);
     }
     let is_shown = |topic: &str| staging.shown().any(|thing| thing.part.word() == topic);
     let is_chosen = TOPICS.into_iter().any(is_shown);
-    parts.retain(|(topic, _)| {
+    topics.retain(|topic| {
         (is_shown(topic) || !is_chosen) && !staging.hides(None, Part::Topic(topic))
     });
-    parts
-        .into_iter()
-        .flat_map(|(topic, blocks)| blocks.into_iter().map(move |block| (topic, block)))
-        .collect()
+    topics
 }
 
 /// Stacks the blocks that fit, and names what is left out.
 fn fitted(consoles: &Consoles, staging: &Staging, width: f64, height: f64) -> Drawing {
-    let fits = |all: &[Block]| {
-        all.iter().map(|(_, block)| block.height + GAP).sum::<f64>() - GAP <= height
+    let fits = |parts: &[Vec<Drawing>]| {
+        parts.iter().flatten().map(|block| block.height + GAP).sum::<f64>() - GAP <= height
     };
-    let mut all = blocks(consoles, staging, width, false);
-    if !fits(&all) {
-        all = blocks(consoles, staging, width, true);
+    let topics = topics(consoles, staging);
+    let mut parts = Vec::from_iter(topics.iter().map(|topic| match *topic {
+        "waits" => waits::blocks(consoles, width),
+        "locks" => locks::blocks(consoles, width),
+        _ => versions::blocks(consoles, width, false),
+    }));
+    if !fits(&parts)
+        && let Some(place) = topics.iter().position(|topic| *topic == "versions")
+    {
+        parts[place] = versions::blocks(consoles, width, true);
     }
-    let room = if fits(&all) { height } else { height - LINE };
+    let room = if fits(&parts) { height } else { height - LINE };
+    let all = topics
+        .into_iter()
+        .zip(parts)
+        .flat_map(|(topic, blocks)| std::iter::repeat(topic).zip(blocks));
     let (mut drawing, mut left_out) =
         (Drawing::new(width, 0.0, "Waits, locks and versions"), Vec::new());
     for (topic, block) in all {
