@@ -10,6 +10,9 @@ use crate::syntax::lexer::{Kind, Token, tokens};
 use crate::syntax::tree::Command;
 use crate::syntax::{Position, Refusal, Statement};
 
+/// How many lines a note lists.
+const MAX_LISTED: usize = 12;
+
 pub struct Pasted {
     pub script: Script,
     /// What the reader should know about how the text was understood, in sentences.
@@ -104,7 +107,7 @@ fn take_comments(
     notes: &mut Vec<String>,
 ) -> Result<BTreeMap<u32, String>, Refusal> {
     let (mut tags, mut last_line) = (BTreeMap::new(), 0);
-    let mut stranger = None;
+    let mut unknown = Vec::new();
     for Token { kind, text, at, .. } in tokens.iter() {
         if *kind != Kind::Comment {
             last_line = at.line;
@@ -132,15 +135,20 @@ fn take_comments(
                 at.line
             ));
         } else if clutter::is_like_a_name(text) {
-            stranger = Some(at.line);
+            unknown.push(at.line.to_string());
         }
     }
-    if let Some(line) = stranger
+    if !unknown.is_empty()
         && headings.values().chain(tags.values()).any(|name| clutter::is_bare_name(name))
     {
-        notes.push(format!(
-            "The comment in line {line} names no session. To name one, write `-- session NAME`."
-        ));
+        let subject = match &unknown[..] {
+            [line] => format!("comment in line {line} names"),
+            [first, ..] if unknown.len() > MAX_LISTED => {
+                format!("comments in line {first} and {} more lines name", unknown.len() - 1)
+            }
+            lines => format!("comments in lines {} name", lines.join(", ")),
+        };
+        notes.push(format!("The {subject} no session. To name one, write `-- session NAME`."));
     }
     tokens.retain(|token| token.kind != Kind::Comment);
     Ok(tags)
