@@ -62,7 +62,10 @@ pub fn neighbours(store: &Store, step: u64) -> (Option<u64>, Option<u64>) {
 /// Every kind of event but [`Kind::Any`], in groups.
 pub fn kinds(scene: &Scene) -> [(&'static str, Vec<Kind>); 4] {
     let info = scene.info;
-    let mut incidents = vec![Kind::Violation, Kind::Fault, Kind::Lost];
+    let mut incidents = vec![Kind::Violation, Kind::Fault];
+    if scene.names.all().count() > 1 || !info.messages.is_empty() {
+        incidents.push(Kind::Lost);
+    }
     let mut messages: Vec<Kind> = info.messages.iter().map(|kind| Kind::Message(kind.id)).collect();
     let mut timers: Vec<Kind> = info.timers.iter().map(|timer| Kind::Timer(timer.id)).collect();
     if scene.names.clients > 0 {
