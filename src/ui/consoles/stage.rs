@@ -118,14 +118,17 @@ fn Workbench(StageProps { view, shell }: &StageProps) -> Html {
 /// the names.
 #[hook]
 fn use_consoles(view: &View, editor: &Editor) -> Rc<Consoles> {
-    let names = use_mut_ref(Vec::new);
+    let earlier = use_mut_ref(Consoles::default);
     use_memo((view.step, view.digest, editor.script.clone()), |_| {
-        let mut consoles = consoles_of(&editor.store, 0);
-        let all = consoles.sessions.iter_mut().chain(&mut consoles.spare);
-        if editor.script.lines.is_empty() {
-            all.zip(names.borrow().clone()).for_each(|(console, name)| console.name = name);
+        let (mut consoles, names) = (consoles_of(&editor.store, 0), editor.script.sessions());
+        let used = Vec::from_iter(names.iter().map(|name| &**name));
+        let mut earlier = earlier.borrow_mut();
+        let is_known = |name: &&str| earlier.sessions.iter().any(|it| it.name == *name);
+        if used.len() < earlier.sessions.len() && used.iter().all(is_known) {
+            consoles.keep_names(&earlier, &used);
         } else {
-            names.replace(all.map(|console| console.name.clone()).collect());
+            let (sessions, spare) = (consoles.sessions.clone(), consoles.spare.clone());
+            *earlier = Consoles { sessions, spare, ..Consoles::default() };
         }
         consoles
     })

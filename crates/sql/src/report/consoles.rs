@@ -50,7 +50,7 @@ impl Database {
             rows: self.versioned_rows(),
             horizon: self.engine.horizon(),
         };
-        renumber(&mut consoles, &|session| *session = place(*session));
+        consoles.renumber(&|session| *session = place(*session));
         consoles
     }
 
@@ -92,24 +92,6 @@ impl Database {
             status += &format!(", {}", txn.level.title());
         }
         status
-    }
-}
-
-fn renumber(consoles: &mut Consoles, change: &dyn Fn(&mut usize)) {
-    consoles.entries.iter_mut().for_each(|entry| change(&mut entry.session));
-    consoles.arrows.iter_mut().flat_map(|arrow| [&mut arrow.from, &mut arrow.to]).for_each(change);
-    consoles.indexes.iter_mut().flat_map(|it| &mut it.locks).for_each(|it| change(&mut it.session));
-    for row in &mut consoles.rows {
-        row.hidden_from.iter_mut().for_each(|(session, _)| change(session));
-        for version in &mut row.versions {
-            version
-                .readers
-                .iter_mut()
-                .map(|it| &mut it.0)
-                .chain(&mut version.writer)
-                .for_each(change);
-            version.readers.sort_short_by_key(|reader| reader.0);
-        }
     }
 }
 
