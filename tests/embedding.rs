@@ -66,6 +66,10 @@ fn an_author_chooses_what_to_try() {
         tries("?try=Bob's: B> SELECT 'a; b'; A> SELECT ': ;';"),
         [pair("Bob's", "B> SELECT 'a; b'"), pair("A> SELECT ': ;'", "A> SELECT ': ;'")]
     );
+    for sql in [r"A> SELECT 'it\'s; ok'", r"A> SELECT 'C:\'"] {
+        let both = fine(&format!("?try=One: {sql}; Bob's turn: B> END")).tries;
+        assert_eq!(both, [pair("One", sql), pair("Bob's turn", "B> END")]);
+    }
     assert_eq!(fine("?poster=1.2s").poster.as_deref(), Some("1.2s"));
 }
 

@@ -35,24 +35,33 @@ pub fn length(list: &str) -> usize {
     if split(list.trim_start()).is_none() {
         return 0;
     }
-    // Only MySQL escapes a quote with a backslash. The wrong reading leaves a quote open.
-    let (end, is_closed) = first_semicolon(list, true);
-    if is_closed { end } else { first_semicolon(list, false).0 }
+    // Only MySQL escapes a quote with a backslash, so the quotes decide between both readings.
+    let (end, is_sound) = first_semicolon(list, true);
+    if is_sound { end } else { first_semicolon(list, false).0 }
 }
 
-/// Returns the place of the first `;` outside quotes, or the end, and whether all quotes are closed.
+/// Returns the place of the first `;` outside quotes, or the end, and whether all quotes are closed
+/// at the end of a word.
 fn first_semicolon(text: &str, has_escapes: bool) -> (usize, bool) {
-    let (mut end, mut quote, mut bytes) = (text.len(), None, text.bytes().enumerate());
+    let is_letter =
+        |place: usize| text.as_bytes().get(place).is_some_and(u8::is_ascii_alphanumeric);
+    let (mut end, mut quote, mut is_sound) = (text.len(), None, true);
+    let mut bytes = text.bytes().enumerate();
     while let Some((place, byte)) = bytes.next() {
         match (quote, byte) {
             (None, b';') => end = end.min(place),
+            // An apostrophe in a later label.
+            (None, b'\'') if place > end && text[..place].ends_with(char::is_alphanumeric) => {}
             (None, b'\'' | b'"' | b'`') => quote = Some(byte),
             (Some(_), b'\\') if has_escapes => _ = bytes.next(),
-            (Some(open), _) if open == byte => quote = None,
+            (Some(open), _) if open == byte => {
+                is_sound &= !is_letter(place + 1);
+                quote = None;
+            }
             _ => {}
         }
     }
-    (end, quote.is_none())
+    (end, is_sound && quote.is_none())
 }
 
 pub fn is_setup(console: &str) -> bool {
