@@ -60,7 +60,8 @@ fn a_doubt_about_the_sessions_is_told() {
     let notes =
         Pasted::read("BEGIN; -- Alice\nBEGIN; -- Bob\nBEGIN; -- Maria", MySql).unwrap().notes;
     assert!(notes[0].contains("line 3 names no session"));
-    let notes = Pasted::read("BEGIN; -- Bob\nBEGIN; -- Eve\nBEGIN; -- Maria", MySql).unwrap().notes;
+    let notes =
+        Pasted::read("BEGIN; -- Bob\nBEGIN; -- Eve, waits\nBEGIN; -- Maria", MySql).unwrap().notes;
     assert!(notes[0].contains("lines 2, 3 name no session"));
     for row in ["|  => begin;", "| 1 | | DELETE FROM t |"] {
         assert!(refusal(&format!("BEGIN; -- T1\n{row}"), MySql).message.contains("side by side"));

@@ -155,10 +155,10 @@ pub fn is_vague(comment: &str) -> bool {
     words(comment).any(|(first, rest)| is_other(first) && is_long_session_word(word(rest).0))
 }
 
-/// Returns true for a comment such as `-- Maria`.
+/// Returns true for a comment such as `-- Maria` or `-- Maria, waits`.
 pub fn is_like_a_name(comment: &str) -> bool {
     let (first, rest) = word(comment);
-    first.starts_with(char::is_uppercase) && word(rest).0.is_empty()
+    first.starts_with(char::is_uppercase) && !continues(rest)
 }
 
 pub fn is_bare_name(name: &str) -> bool {
