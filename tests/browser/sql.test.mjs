@@ -63,13 +63,13 @@ test('a long search shows its progress, and can be stopped', LAPTOP, async ({ pa
   await page.locator('.sql-orders progress').waitFor({ state: 'detached' });
 });
 
-test('consoles keep their names and places after Clear', LAPTOP, async ({ page, server }) => {
+test('Clear starts new sessions, which keep their places', LAPTOP, async ({ page, server }) => {
   await open(page, server);
   await paste(page, 'create table t (id int primary key);\nAnn> begin;\nBen> begin;');
   await shows(page, '.sql-heads', /Ann in transaction\s*Ben in transaction/);
   await button(page, 'Clear').click();
-  await type(page, 'Ben', 'begin');
-  await shows(page, '.sql-heads', /Ann idle\s*Ben in transaction/);
+  await type(page, 'Bob', 'begin');
+  await shows(page, '.sql-heads', /Alice idle\s*Bob in transaction/);
 });
 
 test('a story types its next statement while it plays', LAPTOP, async ({ page, server }) => {

@@ -36,7 +36,7 @@ pub fn settings(editor: &Editor, on_add: Option<Callback<MouseEvent>>) -> Html {
         <div class="sql-settings">
             <div role="group" aria-label="Database">{for Dialect::ALL.map(database)}</div>
             <Select label="Isolation level" {choices} {value} {onchange} />
-            <button type="button" disabled={script.lines.is_empty()} title="Remove the statements of all sessions"
+            <button type="button" disabled={script.lines.is_empty()} title="Start again with new sessions and the same set-up"
                 onclick={editor.on_replace(cleared, "Clear the consoles")}>{"Clear"}</button>
             <button type="button" aria-label="Add a session" title="Add a session" disabled={on_add.is_none()}
                 onclick={on_add}>{"+"}</button>

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::answers::Answers;
 use super::dialog::SqlDialog;
-use super::editor::{Editor, use_editor};
+use super::editor::use_editor;
 use super::prompt::Prompt;
 use super::settings::settings;
 use super::still::{Still, consoles_of, use_size};
@@ -19,7 +19,7 @@ use crate::player::shell::Shell;
 use crate::ui::components::lanes::LaneHead;
 use crate::ui::figure::Figure;
 use crate::ui::state::store::View;
-use crate::view::consoles::{Console, Consoles};
+use crate::view::consoles::Console;
 
 #[derive(Properties, PartialEq)]
 pub struct StageProps {
@@ -62,7 +62,11 @@ fn Workbench(StageProps { view, shell }: &StageProps) -> Html {
     let may_rewrite = may_edit && view.passage.is_none();
     let (opened, active) = (use_state(|| 0), use_state(|| 0));
     let (frame, (width, _)) = use_size();
-    let consoles = use_consoles(view, &editor);
+    let moment = (view.step, view.digest, editor.script.clone());
+    let consoles = use_memo(moment, |_| consoles_of(&editor.store, 0));
+    // Another script starts without the added consoles.
+    let closer = opened.setter();
+    use_effect_with(editor.script.setup.first().map(|it| it.text.clone()), move |_| closer.set(0));
     let count = consoles.sessions.len().max(*opened);
     let shown = Vec::from_iter(consoles.sessions.iter().chain(&consoles.spare).take(count));
     let chosen = (*active).min(count.saturating_sub(1));
@@ -112,24 +116,4 @@ fn Workbench(StageProps { view, shell }: &StageProps) -> Html {
             </div>
         </div>
     }
-}
-
-/// Returns the consoles of this moment. Only statements name sessions, so after *Clear* it restores
-/// the names.
-#[hook]
-fn use_consoles(view: &View, editor: &Editor) -> Rc<Consoles> {
-    let earlier = use_mut_ref(Consoles::default);
-    use_memo((view.step, view.digest, editor.script.clone()), |_| {
-        let (mut consoles, names) = (consoles_of(&editor.store, 0), editor.script.sessions());
-        let used = Vec::from_iter(names.iter().map(|name| &**name));
-        let mut earlier = earlier.borrow_mut();
-        let is_known = |name: &&str| earlier.sessions.iter().any(|it| it.name == *name);
-        if used.len() < earlier.sessions.len() && used.iter().all(is_known) {
-            consoles.keep_names(&earlier, &used);
-        } else {
-            let (sessions, spare) = (consoles.sessions.clone(), consoles.spare.clone());
-            *earlier = Consoles { sessions, spare, ..Consoles::default() };
-        }
-        consoles
-    })
 }

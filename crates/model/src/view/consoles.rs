@@ -2,7 +2,6 @@
 //! [`Consoles::sessions`].
 
 use super::Tone;
-use crate::sort::SortShort;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Consoles {
@@ -24,43 +23,6 @@ pub struct Consoles {
     pub rows: Vec<VersionedRow>,
     /// What keeps old versions from being removed.
     pub horizon: Option<String>,
-}
-
-impl Consoles {
-    /// Names the consoles other than `used` as they were `earlier`, and restores their order.
-    pub fn keep_names(&mut self, earlier: &Consoles, used: &[&str]) {
-        let names = || earlier.sessions.iter().chain(&earlier.spare).map(|it| it.name.as_str());
-        let all = self.sessions.iter_mut().chain(&mut self.spare);
-        let unused = all.filter(|console| !used.contains(&console.name.as_str()));
-        for (console, name) in unused.zip(names().filter(|name| !used.contains(name))) {
-            console.name = name.to_string();
-        }
-        let rank = |console: &Console| names().position(|name| name == console.name);
-        let ranks = Vec::from_iter(self.sessions.iter().map(rank));
-        self.renumber(&|session| {
-            *session = ranks.iter().filter(|it| **it < ranks[*session]).count()
-        });
-        self.sessions.sort_short_by_key(rank);
-    }
-
-    /// Changes every reference to a session.
-    pub fn renumber(&mut self, change: &dyn Fn(&mut usize)) {
-        self.entries.iter_mut().for_each(|entry| change(&mut entry.session));
-        self.arrows.iter_mut().flat_map(|arrow| [&mut arrow.from, &mut arrow.to]).for_each(change);
-        self.indexes.iter_mut().flat_map(|it| &mut it.locks).for_each(|it| change(&mut it.session));
-        for row in &mut self.rows {
-            row.hidden_from.iter_mut().for_each(|(session, _)| change(session));
-            for version in &mut row.versions {
-                version
-                    .readers
-                    .iter_mut()
-                    .map(|it| &mut it.0)
-                    .chain(&mut version.writer)
-                    .for_each(change);
-                version.readers.sort_short_by_key(|reader| reader.0);
-            }
-        }
-    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -16,7 +16,9 @@ impl Database {
     pub fn consoles(&self) -> Consoles {
         let engine = self.deadlock.as_deref().unwrap_or(&*self.engine);
         let is_used = |name: &&str| self.find(name).is_some();
-        let style = NAMES.iter().find(|names| names.iter().any(is_used)).unwrap_or(&NAMES[0]);
+        let [numbered, _, people] = &NAMES;
+        let usual = if self.sessions.is_empty() { people } else { numbered };
+        let style = NAMES.iter().find(|names| names.iter().any(is_used)).unwrap_or(usual);
         let unused = style.iter().copied().filter(|name| !is_used(name));
         let names = self.sessions.iter().map(|session| &*session.name).chain(unused);
         let mut order =
@@ -50,7 +52,7 @@ impl Database {
             rows: self.versioned_rows(),
             horizon: self.engine.horizon(),
         };
-        consoles.renumber(&|session| *session = place(*session));
+        renumber(&mut consoles, &|session| *session = place(*session));
         consoles
     }
 
@@ -92,6 +94,24 @@ impl Database {
             status += &format!(", {}", txn.level.title());
         }
         status
+    }
+}
+
+fn renumber(consoles: &mut Consoles, change: &dyn Fn(&mut usize)) {
+    consoles.entries.iter_mut().for_each(|entry| change(&mut entry.session));
+    consoles.arrows.iter_mut().flat_map(|arrow| [&mut arrow.from, &mut arrow.to]).for_each(change);
+    consoles.indexes.iter_mut().flat_map(|it| &mut it.locks).for_each(|it| change(&mut it.session));
+    for row in &mut consoles.rows {
+        row.hidden_from.iter_mut().for_each(|(session, _)| change(session));
+        for version in &mut row.versions {
+            version
+                .readers
+                .iter_mut()
+                .map(|it| &mut it.0)
+                .chain(&mut version.writer)
+                .for_each(change);
+            version.readers.sort_short_by_key(|reader| reader.0);
+        }
     }
 }
 
