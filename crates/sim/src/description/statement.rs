@@ -49,6 +49,8 @@ fn first_semicolon(text: &str, has_escapes: bool) -> (usize, bool) {
     let mut bytes = text.bytes().enumerate();
     while let Some((place, byte)) = bytes.next() {
         match (quote, byte) {
+            // Both readings agree up to here, so the later actions do not matter.
+            (None, b';') if place < end && !text[..place].contains('\\') => return (place, true),
             (None, b';') => end = end.min(place),
             // An apostrophe in a later label.
             (None, b'\'') if place > end && text[..place].ends_with(char::is_alphanumeric) => {}
