@@ -63,6 +63,8 @@ fn a_doubt_about_the_sessions_is_told() {
     let notes =
         Pasted::read("BEGIN; -- Bob\nBEGIN; -- Eve, waits\nBEGIN; -- Maria", MySql).unwrap().notes;
     assert!(notes[0].contains("lines 2, 3 name no session"));
+    let many = format!("BEGIN; -- Bob\n{}", "SELECT 1; -- Maria\n".repeat(13));
+    assert!(Pasted::read(&many, MySql).unwrap().notes[0].contains("line 2 and 12 more lines name"));
     for row in ["|  => begin;", "| 1 | | DELETE FROM t |"] {
         assert!(refusal(&format!("BEGIN; -- T1\n{row}"), MySql).message.contains("side by side"));
     }
@@ -74,6 +76,16 @@ fn prompts_and_comments_inside_a_value_stay() {
     let value = "mysql> a; -- T2 /* <b> $(x) \"";
     let db = read(&format!("SELECT '{value}'; -- T1"), Postgres).run().unwrap();
     assert_eq!((db.name(0), db.brief(&db.steps[0]).as_str()), ("T1", value));
+}
+
+/// The example of string literals in MySQL's manual.
+#[test]
+fn mysql_names_a_column_after_its_string_literal() {
+    let db =
+        read(r#"SELECT 'hello', '"hello"', 'hel''lo', '\'hello'; -- T1"#, MySql).run().unwrap();
+    let transcript = db.transcript();
+    let heading_and_row = transcript.matches(r#"hello | "hello" | hel'lo | 'hello"#);
+    assert_eq!(heading_and_row.count(), 2, "{transcript}");
 }
 
 #[test]

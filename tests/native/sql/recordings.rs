@@ -5,7 +5,7 @@ use interleave_sql::{Dialect, Outcome, Script};
 use regex::Regex;
 use serde_json::{Value, json};
 
-use super::support::{list, read, recorded, text, text_of};
+use super::support::{TABLE, list, read, recorded, text, text_of};
 
 /// The recorder has read decimals as floats.
 fn rounded(value: &Value) -> Value {
@@ -71,6 +71,25 @@ fn every_directed_schedule_agrees() {
 #[test]
 fn expressions_types_and_errors_agree() {
     check("forms", [100, 100], [99, 99]);
+}
+
+/// The answers are those of PostgreSQL 15 and MySQL 9.6.
+#[test]
+fn a_name_in_order_by_means_what_it_means_on_the_servers() {
+    for (output, postgres, mysql) in [
+        ("'v', id", "v|2 v|1", "v|1 v|2"),
+        ("*, v", "2|20|20 1|10|10", "2|20|20 1|10|10"),
+        ("id AS v, v", "error 42702", "error 1052"),
+        ("v, -id AS v", "error 42702", "10|-1 20|-2"),
+        ("MAX(v) AS v, MAX(v) AS v", "20|20", "20|20"),
+        ("MIN(v) AS v, MAX(v) AS v", "error 42702", "10|20"),
+    ] {
+        let sql = format!("{TABLE}SELECT {output} FROM t ORDER BY v DESC; -- T1");
+        for (dialect, answer) in [(Dialect::Postgres, postgres), (Dialect::MySql, mysql)] {
+            let db = read(&sql, dialect).run().unwrap();
+            assert_eq!(db.brief(&db.steps[0]), answer, "{dialect:?}: {output}");
+        }
+    }
 }
 
 #[test]

@@ -104,16 +104,16 @@ fn output(parsed: &tree::Query, query: &mut Query, mut scope: Scope<'_>) -> Resu
     }
     for (key, direction) in &parsed.order {
         let listed = match key {
-            Expr::Column { table: None, name } => {
-                query.output.iter().find(|(_, heading)| scope.table.is_same(heading, name))
-            }
+            Expr::Column { table: None, name } => output_named(name, query, &scope)?,
             Expr::Literal(number @ Value::Number(_)) => {
-                let item = (1..).zip(&query.output).find(|it| Value::number(it.0) == *number);
+                let item = (1..)
+                    .zip(query.output.iter().map(|(term, _)| term))
+                    .find(|it| Value::number(it.0) == *number);
                 Some(item.ok_or_else(|| Error::NoColumn(number.to_string()))?.1)
             }
             _ => None,
         };
-        let term = listed.map_or_else(|| scope.term(key), |(term, _)| Ok(term.clone()))?;
+        let term = listed.map_or_else(|| scope.term(key), |term| Ok(term.clone()))?;
         query.order.push((term, *direction));
     }
     query.aggregates.extend(scope.aggregates.unwrap_or_default());
@@ -122,6 +122,27 @@ fn output(parsed: &tree::Query, query: &mut Query, mut scope: Scope<'_>) -> Resu
         query.order.clear();
     }
     Ok(())
+}
+
+/// Finds the output column that a name in `ORDER BY` means.
+fn output_named<'a>(
+    name: &str,
+    query: &'a Query,
+    scope: &Scope<'_>,
+) -> Result<Option<&'a Term>, Error> {
+    let table = scope.table;
+    let mut found = None;
+    for (term, _) in query.output.iter().filter(|(_, heading)| table.is_same(heading, name)) {
+        let is_computed = !matches!(term, Term::Field(_)) || !query.aggregates.is_empty();
+        if table.dialect == Dialect::MySql && is_computed {
+            return Ok(Some(term));
+        }
+        if found.is_some_and(|earlier| !scope.is_same_term(earlier, term)) {
+            return Err(Error::AmbiguousOrder(name.into()));
+        }
+        found = Some(term);
+    }
+    Ok(found)
 }
 
 fn has_aggregate(expression: &Expr) -> bool {

@@ -105,6 +105,19 @@ impl<'a> Scope<'a> {
         Ok((Term::Field(offset + place), self.table.columns[place].of))
     }
 
+    /// Compares two terms, in which equal aggregates can have different fields.
+    pub fn is_same_term(&self, first: &Term, second: &Term) -> bool {
+        match (first, second, &self.aggregates) {
+            (Term::Field(a), Term::Field(b), Some(found)) => found.get(*a) == found.get(*b),
+            (Term::Apply(a, left, _), Term::Apply(b, right, _), _) => {
+                a == b
+                    && left.len() == right.len()
+                    && left.iter().zip(right).all(|(a, b)| self.is_same_term(a, b))
+            }
+            _ => first == second,
+        }
+    }
+
     fn aggregate(&mut self, function: Aggregate, argument: &Expr) -> Result<Typed, Error> {
         let mut found = self.aggregates.take().ok_or(Error::MisplacedAggregate)?;
         let (term, of) = self.typed(argument)?;

@@ -5,6 +5,7 @@ use super::tree::{
     Action, Arbiter, Direction, Expr, IfLocked, Insert, Item, Mode, OnConflict, Query,
 };
 use crate::dialect::Dialect::{MySql, Postgres};
+use crate::value::Value;
 
 impl Parser<'_> {
     /// Returns `None` for any other statement.
@@ -74,6 +75,7 @@ impl Parser<'_> {
             (None, Expr::Aggregate(..)) if self.dialect == Postgres => {
                 self.tokens[start].text.to_ascii_lowercase()
             }
+            (None, Expr::Literal(Value::Text(text))) if self.dialect == MySql => text.to_string(),
             (None, _) => self.dialect.pick("?column?".into(), self.written(start)),
         };
         Ok(Item::One(expression, heading))
