@@ -68,6 +68,7 @@ test('Clear starts new sessions, which keep their places', LAPTOP, async ({ page
   await paste(page, 'create table t (id int primary key);\nAnn> begin;\nBen> begin;');
   await shows(page, '.sql-heads', /Ann in transaction\s*Ben in transaction/);
   await button(page, 'Clear').click();
+  await shows(page, '[aria-disabled]:focus', /^Clear$/);
   await type(page, 'Bob', 'begin');
   await shows(page, '.sql-heads', /Alice idle\s*Bob in transaction/);
 });

@@ -32,14 +32,16 @@ pub fn settings(editor: &Editor, on_add: Option<Callback<MouseEvent>>) -> Html {
         }
     };
     let cleared = Script { lines: Vec::new(), ..(**script).clone() };
+    let on_clear =
+        (!script.lines.is_empty()).then(|| editor.on_replace(cleared, "Clear the consoles"));
     html! {
         <div class="sql-settings">
             <div role="group" aria-label="Database">{for Dialect::ALL.map(database)}</div>
             <Select label="Isolation level" {choices} {value} {onchange} />
-            <button type="button" disabled={script.lines.is_empty()} title="Start again with new sessions and the same set-up"
-                onclick={editor.on_replace(cleared, "Clear the consoles")}>{"Clear"}</button>
-            <button type="button" aria-label="Add a session" title="Add a session" disabled={on_add.is_none()}
-                onclick={on_add}>{"+"}</button>
+            <button type="button" title="Start again with new sessions and the same set-up"
+                aria-disabled={on_clear.is_none().then_some("true")} onclick={on_clear}>{"Clear"}</button>
+            <button type="button" aria-label="Add a session" title="Add a session"
+                aria-disabled={on_add.is_none().then_some("true")} onclick={on_add}>{"+"}</button>
         </div>
     }
 }
