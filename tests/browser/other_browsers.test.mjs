@@ -169,6 +169,12 @@ const CHECKS = {
     assert.equal(await browser.run(() => String(getSelection())), '');
   },
 
+  async 'a trap shows the crash screen and leaves its stack'(browser, { server }) {
+    await open(browser, `${server.root}#/g/paxos-plain&t=0s`);
+    await browser.run(() => setTimeout(interleave.panic));
+    await waitFor(browser, 'html[data-boot=failed][data-stack*=wasm]');
+  },
+
   async 'an error in the script is underlined'(browser, { server }) {
     await open(browser, `${server.root}#/g/raft-first-election&t=0s`);
     await press(browser, '#details');
@@ -184,12 +190,13 @@ const CHECKS = {
   },
 };
 
-/** These browsers report no errors of the page, so a failure gets the page's address and text. */
+/** These browsers report no errors of the page, so a failure gets its address, its text and the stack of a trap. */
 async function explained(browser, check) {
   try {
     await check();
   } catch (error) {
-    const shown = await browser.run(() => `${location.href}\n${document.body.innerText}`).catch(String);
+    const describe = () => [location.href, document.body.innerText, document.documentElement.dataset.stack].join('\n');
+    const shown = await browser.run(describe).catch(String);
     throw new Error(`${error.message}\nThe page: ${shown}`, { cause: error });
   }
 }
