@@ -69,6 +69,17 @@ fn the_status_of_a_search_tells_what_it_has_found() {
 }
 
 #[test]
+fn a_stopped_search_tells_its_finding_and_rules_nothing_out() {
+    let mut search = Search::new(&directed("lost-update-read-committed", Postgres)).unwrap();
+    while search.findings().is_empty() {
+        assert!(search.advance());
+    }
+    let status = search.status();
+    let ending = "% of all. At least one has a result that no serial order gives.";
+    assert!(status.ends_with(ending), "{status}");
+}
+
+#[test]
 fn the_classic_anomalies_get_their_names() {
     for (id, name) in [
         ("dirty-read-read-uncommitted", "dirty read"),

@@ -139,16 +139,11 @@ impl Search {
         .collect()
     }
 
-    /// Says how far it has come, or what it has ruled out.
+    /// Says how far it has come, what it has found, and in the end what it has ruled out.
     pub fn status(&self) -> String {
-        if !self.is_done() {
-            return format!(
-                "Tried {} orders, less than {}% of all.",
-                self.orders,
-                (self.progress * 100.0) as u32 + 1
-            );
-        }
+        let (is_done, percent) = (self.is_done(), (self.progress * 100.0) as u32 + 1);
         let mut text = match self.orders {
+            orders if !is_done => format!("Tried {orders} orders, less than {percent}% of all."),
             1 => "There is only one order.".to_string(),
             orders => format!("Tried all {orders} orders."),
         };
@@ -156,10 +151,12 @@ impl Search {
             matches!(it.command, Command::Begin { .. } | Command::SetAutocommit(false))
         };
         let is_loose = self.programs.iter().any(|own| own.len() > 1 && !own.iter().any(begins));
-        let sentences = [
-            (self.deadlock.is_none(), " None has a deadlock."),
+        let findings = [
             (self.deadlock.is_some(), " At least one has a deadlock."),
             (self.anomaly.is_some(), " At least one has a result that no serial order gives."),
+        ];
+        let conclusions = [
+            (self.deadlock.is_none(), " None has a deadlock."),
             (
                 self.anomaly.is_none() && !self.has_undecided,
                 " Whatever commits fits a serial order.",
@@ -171,9 +168,8 @@ impl Search {
             (is_loose, " Without BEGIN, each statement counts as a transaction."),
             (self.has_added_commit, " Open transactions were ended with COMMIT."),
         ];
-        text.extend(
-            sentences.into_iter().filter(|(holds, _)| *holds).map(|(_, sentence)| sentence),
-        );
+        let sentences = findings.iter().chain(conclusions.iter().filter(|_| is_done));
+        text.extend(sentences.filter(|(holds, _)| *holds).map(|(_, sentence)| *sentence));
         text
     }
 
