@@ -188,6 +188,48 @@ fn ordinary_remarks_need_no_notice() {
 }
 
 #[test]
+fn a_legend_of_the_sessions_names_none() {
+    const STEPS: &str = "INSERT INTO t VALUES (1);\nBEGIN; -- T1\nDELETE FROM t;\nBEGIN; -- T2";
+    let usual = read(&format!("CREATE TABLE t (v INT);\n{STEPS}"), MySql);
+    for table in [
+        "-- T1: updates the row\n-- T2: deletes it\nCREATE TABLE t (v INT);",
+        "/* Session 1 - the writer */\n/* Session 2 - the reader */\n\nCREATE TABLE t (v INT);",
+        "CREATE TABLE t (v INT -- T2 locks by this\n);",
+    ] {
+        let Pasted { script, notes } = Pasted::read(&format!("{table}\n{STEPS}"), MySql).unwrap();
+        assert_eq!((script.lines, notes), (usual.lines.clone(), Vec::new()), "{table}");
+    }
+}
+
+#[test]
+fn a_session_that_creates_a_table_keeps_its_other_statements() {
+    for table in [
+        "-- Session 2\nCREATE TABLE t (\nv INT\n);",
+        "-- T1: reads\n-- T2: writes\n-- T2\nCREATE TABLE t (v INT);",
+        "-- T2: writes\n-- T1: reads\n\nCREATE TABLE t (v INT); -- T2",
+        "CREATE TABLE t (\nv INT,\nw INT\n); -- session 2 creates the table",
+    ] {
+        let text = format!("{table}\nINSERT INTO t (v) VALUES (1);");
+        let Pasted { script, notes } = Pasted::read(&text, MySql).unwrap();
+        assert_eq!((script.setup.len(), script.sessions()), (1, vec!["T2".into()]), "{table}");
+        assert!(notes[0].contains("up to line 4") && notes[1].contains("`-- T1`"), "{notes:?}");
+    }
+}
+
+#[test]
+fn a_sentence_that_ends_the_set_up_gets_a_notice() {
+    for row in [
+        "-- T1 will update this row\nINSERT INTO t VALUES (1);",
+        "INSERT INTO t VALUES (1); -- T1 locks this one later",
+    ] {
+        let text = format!("CREATE TABLE t (v INT);\n{row}\n-- T1\nBEGIN;\n-- T2\nBEGIN;");
+        let notes = Pasted::read(&text, MySql).unwrap().notes;
+        let [note] = &notes[..] else { panic!("{row}: {notes:?}") };
+        assert!(note.ends_with("in line 2 is unclear; its statement runs in T1."), "{note}");
+    }
+}
+
+#[test]
 fn prompts_and_comments_inside_a_value_stay() {
     let value = "mysql> a; -- T2 /* <b> $(x) \"";
     let db = read(&format!("SELECT '{value}'; -- T1"), Postgres).run().unwrap();

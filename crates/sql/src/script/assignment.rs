@@ -32,6 +32,8 @@ pub struct Assignment {
     doubts: BTreeMap<u32, String>,
     /// The last line of the previous statement, and its session.
     previous: (u32, Option<String>),
+    /// True if the previous statement stands right below headings for several sessions.
+    has_legend: bool,
 }
 
 /// A comment that speaks of sessions.
@@ -135,11 +137,18 @@ impl Assignment {
 
         // The comments since the previous statement are about this one.
         let about = (previous_end + 1).min(*lines.start())..=*lines.end();
+        // A last heading that repeats a name is a real one.
+        let headings = self.headings.range(about.clone());
+        let headings = headings.filter(|(line, _)| self.plain.contains_key(line));
+        let headings = Vec::from_iter(headings.map(|(_, name)| name));
+        self.has_legend = headings
+            .split_last()
+            .is_some_and(|(last, earlier)| !earlier.is_empty() && !earlier.contains(last));
         let plain = Vec::from_iter(self.plain.range(about.clone()).flat_map(|it| it.1));
         let is_other = |name: &String| Some(name) != session.as_ref();
         let has_conflict = plain.iter().copied().any(is_other);
         if plain.is_empty() || has_conflict {
-            let is_doubtful = has_conflict || previous.is_some() && previous != session;
+            let is_doubtful = has_conflict || previous != session;
             for (&line, remark) in self.remarks.range(about) {
                 if is_doubtful || remark.is_vague || remark.mentioned.iter().any(is_other) {
                     self.doubts.insert(line, doubt(line, &remark.text, session.as_deref()));
@@ -150,17 +159,23 @@ impl Assignment {
         session
     }
 
-    /// Tells that all statements so far are the set-up, so that sentences above them were only remarks.
+    /// Tells that all statements so far are the set-up, so that sentences about them were only remarks.
+    /// So was a legend: `-- T1: updates` above `-- T2: deletes`.
     pub fn mark_setup(&mut self) {
         self.doubts.clear();
-        let (end, session) = &mut self.previous;
-        self.headings.retain(|line, name| {
-            let is_remark = line <= end && !self.plain.contains_key(line);
-            if is_remark && session.as_ref() == Some(name) {
-                *session = None;
-            }
-            !is_remark
-        });
+        let (end, was_named) = (self.previous.0, self.names_the_previous_session());
+        let is_plain = |line: &u32| self.plain.contains_key(line);
+        self.headings.retain(|line, _| *line > end || is_plain(line) && !self.has_legend);
+        self.tags.retain(|line, _| *line >= end || is_plain(line));
+        if was_named && !self.names_the_previous_session() {
+            self.previous.1 = None;
+        }
+    }
+
+    fn names_the_previous_session(&self) -> bool {
+        let (end, session) = &self.previous;
+        let mut names = self.headings.range(..=end).chain(self.tags.range(..=end));
+        names.any(|(_, name)| Some(name) == session.as_ref())
     }
 
     pub fn has_session(&self) -> bool {

@@ -50,9 +50,9 @@ impl Pasted {
         let mut rest = &tokens[..];
         while let Some(first) = rest.first() {
             let (words, used) = next_statement(rest, script.dialect);
-            let lines = first.at.line..=rest[used - 1].at.line;
+            let last_line = rest[used - 1].at.line;
             rest = &rest[used..];
-            let session = assignment.session_of(lines);
+            let session = assignment.session_of(first.at.line..=last_line);
             if words.is_empty() {
                 continue;
             }
@@ -66,7 +66,7 @@ impl Pasted {
             }
             if is_setup && (assignment.has_session() || !script.lines.is_empty()) {
                 script.setup.extend(script.lines.drain(..).map(|line| line.statement));
-                setup_end = Some(first.at.line);
+                setup_end = Some(last_line);
             }
             script.push(session.as_deref().filter(|_| !is_setup), statement)?;
         }
@@ -80,8 +80,9 @@ impl Pasted {
             setup_end.map(|line| format!("The statements up to line {line} are the set-up.")),
         );
         if let ([only], false) = (&script.sessions()[..], is_console) {
+            let other = if &**only == "T2" { "T1" } else { "T2" };
             notes.push(format!(
-                "There is only one session, {only}. A comment such as `-- T2` names another."
+                "There is only one session, {only}. A comment such as `-- {other}` names another."
             ));
         }
         if script.lines.is_empty() && !has_session {
