@@ -28,6 +28,18 @@ test('a stack opens by touch, and one of its replicas crashes', PHONE, async ({ 
   assert.match(await label(card(page, 'App')), /^App, 2 of 3 up/);
 });
 
+test('a tap acts on the node under the finger, even if another one glides there', PHONE, async ({ open, page }) => {
+  await open(WEB_APP);
+  const [pressed, other] = await Promise.all(['Balancer', 'Cache'].map((name) => card(page, name).boundingBox()));
+  await card(page, 'Balancer').evaluate((node, distance) => {
+    const shift = `translate(${distance.x}px, ${distance.y}px)`;
+    node.addEventListener('pointerup', () => { node.closest('svg').style.transform = shift; }, { once: true });
+  }, { x: pressed.x - other.x, y: pressed.y - other.y });
+  await card(page, 'Balancer').tap();
+  await item(page, 'Crash').tap();
+  await hasLine(page, / crash Balancer$/m);
+});
+
 test('the keys act on a whole stack, and open it', async ({ open, page, axe }) => {
   await open(WEB_APP);
   await card(page, 'Balancer').focus();

@@ -77,6 +77,8 @@ struct Gestures {
     used: Cell<bool>,
     /// The number of presses, which identifies the current one after a delay.
     press: Cell<u32>,
+    /// The node that the pointer came down on. It may glide away before the click arrives.
+    pressed_node: Cell<Option<Element>>,
 }
 
 /// Listens until dropped.
@@ -97,6 +99,7 @@ pub fn listen(
         moved: Cell::new(false),
         used: Cell::new(false),
         press: Cell::new(0),
+        pressed_node: Cell::new(None),
     });
     let hear = |name: &&'static str| {
         let gestures = gestures.clone();
@@ -252,6 +255,7 @@ impl Gestures {
             Some(Selection::Node(node)) => Some(node),
             _ => None,
         };
+        self.pressed_node.set(node.map(|_| target.clone()));
         let shell = self.store.model().shell;
         let (layout, camera) = (&shell.layouts[self.lane], shell.stage.camera);
         let finger = event.pointer_type() == "touch";
@@ -361,6 +365,9 @@ impl Gestures {
     fn up(&self, event: &PointerEvent, done: bool) {
         self.fingers.borrow_mut().retain(|(id, _)| *id != event.pointer_id());
         let _ = self.stage.remove_attribute("data-drag");
+        if !done || self.moved.get() || self.used.get() {
+            self.pressed_node.set(None);
+        }
         if self.grab.replace(Grab::Nothing) != Grab::Pen {
             return;
         }
@@ -385,6 +392,8 @@ impl Gestures {
         if self.used.replace(false) {
             return;
         }
+        let pressed_node = self.pressed_node.take();
+        let target = pressed_node.as_ref().unwrap_or(target);
         match self.tool() {
             Tool::Move(..) => {
                 self.send(StageCommand::PreviewAt(self.under(at)));
