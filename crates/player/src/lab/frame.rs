@@ -68,7 +68,7 @@ impl Lab {
                 self.playback_announcement(&was)
             } else if sought || was.playing {
                 self.shell.progress = None;
-                Some(self.position())
+                Some(self.arrival())
             } else {
                 None
             };
@@ -137,6 +137,18 @@ impl Lab {
         true
     }
 
+    /// Describes where the run has come to rest. A notice that was given on the way is repeated,
+    /// because the live region may have held it for less than a frame.
+    fn arrival(&mut self) -> String {
+        let position = self.position();
+        match &self.shell.notice {
+            Some(notice) if *notice.text == *self.shell.announcement => {
+                format!("{position} {}", notice.text)
+            }
+            _ => position,
+        }
+    }
+
     /// While the run plays, the live region announces only captions and, rarely, the scrubber's marks.
     fn playback_announcement(&mut self, was: &Scene) -> Option<String> {
         let (scene, now) = (&self.scene, self.player.slice().begun_at());
@@ -158,9 +170,14 @@ impl Lab {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::atomic::{AtomicU32, Ordering};
+
     use super::*;
     use crate::command::Command;
     use crate::lab::testing::{SILENT, STORY};
+    use crate::query::Query;
+    use crate::shell::Shell;
+    use crate::source;
 
     #[test]
     fn a_fixed_speed_sets_the_virtual_time_and_the_end_stops_it() {
@@ -216,6 +233,24 @@ mod tests {
             assert_eq!(lab.ms(), ms);
             assert_eq!(lab.player.can_turn(true), ms < 500);
         }
+    }
+
+    #[test]
+    fn a_notice_during_a_seek_is_still_announced_on_arrival() {
+        static SECONDS: AtomicU32 = AtomicU32::new(0);
+        let slow = || f64::from(SECONDS.fetch_add(1, Ordering::Relaxed)) * 1000.0;
+        let opened = source::open_text(&SILENT.replace("500ms", "60s")).unwrap();
+        let mut lab = Lab::new(opened, Shell::new(Query::parse("").0, false), slow);
+        lab.seek_ms(50_000);
+        assert!(lab.player.seeking());
+        lab.send(Command::Notify("Mind this.".into(), false));
+        lab.settle();
+        let heard = lab.shell.announcement.clone();
+        assert!(heard.starts_with("Event ") && heard.ends_with(" Mind this."), "{heard}");
+
+        lab.seek_ms(60_000);
+        lab.settle();
+        assert!(!lab.shell.announcement.contains("Mind this."), "it is announced once");
     }
 
     #[test]
