@@ -194,6 +194,10 @@ fn a_legend_of_the_sessions_names_none() {
     for table in [
         "-- T1: updates the row\n-- T2: deletes it\nCREATE TABLE t (v INT);",
         "/* Session 1 - the writer */\n/* Session 2 - the reader */\n\nCREATE TABLE t (v INT);",
+        "-- T1: updates the row, T2: deletes it\nCREATE TABLE t (v INT);",
+        "-- Session A (writes) and session B (reads)\nCREATE TABLE t (v INT);",
+        "/*\n * T1: updates\n * T2: deletes\n */\nCREATE TABLE t (v INT);",
+        "/*\nT1: updates\nT2: deletes\n*/\nCREATE TABLE t (v INT);",
         "CREATE TABLE t (v INT -- T2 locks by this\n);",
     ] {
         let Pasted { script, notes } = Pasted::read(&format!("{table}\n{STEPS}"), MySql).unwrap();
@@ -206,13 +210,33 @@ fn a_session_that_creates_a_table_keeps_its_other_statements() {
     for table in [
         "-- Session 2\nCREATE TABLE t (\nv INT\n);",
         "-- T1: reads\n-- T2: writes\n-- T2\nCREATE TABLE t (v INT);",
+        "-- T1: reads, T2: writes\n\n-- T2: begins here\nCREATE TABLE t (v INT);",
+        "-- T1: reads\n\n-- Session 2\nCREATE TABLE t (v INT);",
+        "-- Session 2 (blocks session 1)\nCREATE TABLE t (\nv INT\n);",
         "-- T2: writes\n-- T1: reads\n\nCREATE TABLE t (v INT); -- T2",
         "CREATE TABLE t (\nv INT,\nw INT\n); -- session 2 creates the table",
     ] {
         let text = format!("{table}\nINSERT INTO t (v) VALUES (1);");
         let Pasted { script, notes } = Pasted::read(&text, MySql).unwrap();
         assert_eq!((script.setup.len(), script.sessions()), (1, vec!["T2".into()]), "{table}");
-        assert!(notes[0].contains("up to line 4") && notes[1].contains("`-- T1`"), "{notes:?}");
+        assert_eq!(
+            notes[0],
+            "The statements up to line 4 are the set-up; the next one runs in T2."
+        );
+        assert!(notes[1].contains("`-- T1`"), "{notes:?}");
+    }
+}
+
+#[test]
+fn the_notice_about_the_set_up_names_the_session_of_the_next_statement() {
+    for start in [
+        "-- T1: updates\nCREATE TABLE t (v INT);\n-- T2: deletes\nCREATE TABLE u (v INT);",
+        "-- T2: waits\n-- T1: run this first\nCREATE TABLE t (v INT);\nUPDATE t SET v = 1;\n-- T2",
+        "-- Connection 1, transaction A\nCREATE TABLE t (v INT);\n\nDELETE FROM t;\n-- T2",
+    ] {
+        let text = format!("{start}\nINSERT INTO t VALUES (1);\nBEGIN; -- T1");
+        let notes = Pasted::read(&text, MySql).unwrap().notes;
+        assert_eq!(notes, ["The statements up to line 4 are the set-up; the next one runs in T2."]);
     }
 }
 

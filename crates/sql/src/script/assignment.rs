@@ -25,6 +25,8 @@ pub struct Assignment {
     tags: BTreeMap<u32, String>,
     /// The headings and tags that cannot be misread, unlike a sentence about a session.
     plain: BTreeMap<u32, Vec<String>>,
+    /// The sessions that a heading describes, as `-- T1: updates` does.
+    described: BTreeMap<u32, Vec<String>>,
     remarks: BTreeMap<u32, Remark>,
     /// The lines of comments that look like a name, but are no known one.
     unknown: Vec<u32>,
@@ -32,8 +34,8 @@ pub struct Assignment {
     doubts: BTreeMap<u32, String>,
     /// The last line of the previous statement, and its session.
     previous: (u32, Option<String>),
-    /// True if the previous statement stands right below headings for several sessions.
-    has_legend: bool,
+    /// The last line of a legend right above the previous statement.
+    legend_end: Option<u32>,
 }
 
 /// A comment that speaks of sessions.
@@ -71,6 +73,11 @@ impl Assignment {
     fn read(&mut self, comment: &Token<'_>, last_line: u32) -> Result<(), Refusal> {
         let (text, line) = (comment.text, comment.at.line);
         let begins_line = line != last_line;
+        // Within a block comment, `T1: updates` was taken for a prompt.
+        if names::has_words(text) {
+            let inner = self.headings.range(line + 1..comment.at.after(text).line + 1);
+            self.described.extend(inner.map(|(&line, name)| (line, vec![name.clone()])));
+        }
         let mentioned = names::mentioned_in(text);
         if !mentioned.is_empty() || names::is_vague(text) {
             let remark = self.remarks.entry(line).or_default();
@@ -89,7 +96,8 @@ impl Assignment {
             && names::session_in(rest).is_some_and(|it| it.0 != name)
         {
             return comment.at.refuse(
-                "sessions side by side are not supported; put each statement on its own line",
+                "this comment names two sessions, but sessions side by side are not supported; name \
+                 one, and put each statement on its own line",
             );
         }
         let is_plain = names::is_direct(text, rest);
@@ -120,6 +128,9 @@ impl Assignment {
         if is_plain && !is_stranger {
             self.plain.entry(line).or_default().push(name.clone());
         }
+        if begins_line && is_plain && names::has_words(rest) {
+            self.described.insert(line, [vec![name.clone()], names::described_in(rest)].concat());
+        }
         if begins_line {
             self.headings.insert(line, name);
         } else {
@@ -137,13 +148,7 @@ impl Assignment {
 
         // The comments since the previous statement are about this one.
         let about = (previous_end + 1).min(*lines.start())..=*lines.end();
-        // A last heading that repeats a name is a real one.
-        let headings = self.headings.range(about.clone());
-        let headings = headings.filter(|(line, _)| self.plain.contains_key(line));
-        let headings = Vec::from_iter(headings.map(|(_, name)| name));
-        self.has_legend = headings
-            .split_last()
-            .is_some_and(|(last, earlier)| !earlier.is_empty() && !earlier.contains(last));
+        self.legend_end = self.end_of_legend(about.clone());
         let plain = Vec::from_iter(self.plain.range(about.clone()).flat_map(|it| it.1));
         let is_other = |name: &String| Some(name) != session.as_ref();
         let has_conflict = plain.iter().copied().any(is_other);
@@ -159,13 +164,25 @@ impl Assignment {
         session
     }
 
-    /// Tells that all statements so far are the set-up, so that sentences about them were only remarks.
-    /// So was a legend: `-- T1: updates` above `-- T2: deletes`.
+    /// A legend describes several sessions, each once. A heading that repeats one is no part of it.
+    fn end_of_legend(&self, lines: RangeInclusive<u32>) -> Option<u32> {
+        let mut first_lines = BTreeMap::new();
+        for (&line, names) in self.described.range(lines) {
+            for name in names {
+                first_lines.entry(name).or_insert(line);
+            }
+        }
+        first_lines.values().copied().max().filter(|_| first_lines.len() > 1)
+    }
+
+    /// Tells that all statements so far are the set-up, so that a legend or a sentence about them was
+    /// only a remark.
     pub fn mark_setup(&mut self) {
         self.doubts.clear();
         let (end, was_named) = (self.previous.0, self.names_the_previous_session());
         let is_plain = |line: &u32| self.plain.contains_key(line);
-        self.headings.retain(|line, _| *line > end || is_plain(line) && !self.has_legend);
+        let legend_end = self.legend_end.unwrap_or(0);
+        self.headings.retain(|line, _| *line > end || *line > legend_end && is_plain(line));
         self.tags.retain(|line, _| *line >= end || is_plain(line));
         if was_named && !self.names_the_previous_session() {
             self.previous.1 = None;

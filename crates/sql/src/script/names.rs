@@ -104,6 +104,19 @@ pub fn mentioned_in(comment: &str) -> Vec<String> {
     starts.filter_map(session_in).map(|it| it.0).chain(names.map(String::from)).collect()
 }
 
+/// Returns the sessions that a description follows: `T1: reads, T2 = the writer`.
+pub fn described_in(comment: &str) -> Vec<String> {
+    let is_description = |rest: &str| {
+        rest.trim_start().starts_with([':', '=', '(', '-', '–', '—']) && has_words(rest)
+    };
+    let sessions = words(comment).filter_map(|it| session_in(it.1));
+    sessions.filter(|it| is_description(it.1)).map(|it| it.0).collect()
+}
+
+pub fn has_words(text: &str) -> bool {
+    text.contains(char::is_alphanumeric)
+}
+
 /// Returns true for a comment such as `Alice` or `user 1`, which may as well describe a row.
 pub fn may_name_a_row(comment: &str) -> bool {
     let first = word(comment).0;

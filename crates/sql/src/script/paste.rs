@@ -44,7 +44,8 @@ impl Pasted {
         let Cleaned { sql, sessions, answers } =
             clutter::clean(&text.replace("\r\n", "\n").replace('\r', "\n"));
         let mut tokens = tokens(&sql, script.dialect, Position::START)?;
-        let (is_console, mut setup_end) = (session.is_some(), None);
+        let is_console = session.is_some();
+        let (mut setup_end, mut was_setup_named, mut tells_setup) = (0, false, false);
         let mut assignment = Assignment::take_comments(&mut tokens, sessions, session)?;
 
         let mut rest = &tokens[..];
@@ -62,13 +63,20 @@ impl Pasted {
             let is_setup =
                 statement.is_definition() && script.lines.iter().all(|it| is_plain(&it.statement));
             if is_setup {
+                was_setup_named |= assignment.has_session();
                 assignment.mark_setup();
             }
             if is_setup && (assignment.has_session() || !script.lines.is_empty()) {
                 script.setup.extend(script.lines.drain(..).map(|line| line.statement));
-                setup_end = Some(last_line);
+                tells_setup = true;
             }
-            script.push(session.as_deref().filter(|_| !is_setup), statement)?;
+            let session = session.filter(|_| !is_setup);
+            if session.is_none() {
+                setup_end = last_line;
+                // An `UPDATE` suggests that a comment which we took for a remark was a heading.
+                tells_setup |= was_setup_named && !is_setup && statement.new_rows() == 0;
+            }
+            script.push(session.as_deref(), statement)?;
         }
         let has_session = assignment.has_session();
         let mut notes = assignment.notes();
@@ -76,9 +84,12 @@ impl Pasted {
             let lines = if answers == 1 { "line" } else { "lines" };
             notes.push(format!("Skipped {answers} {lines} of the client's output."));
         }
-        notes.extend(
-            setup_end.map(|line| format!("The statements up to line {line} are the set-up.")),
-        );
+        if tells_setup {
+            let next =
+                script.lines.first().map(|it| format!("; the next one runs in {}", it.session));
+            let next = next.unwrap_or_default();
+            notes.push(format!("The statements up to line {setup_end} are the set-up{next}."));
+        }
         if let ([only], false) = (&script.sessions()[..], is_console) {
             let other = if &**only == "T2" { "T1" } else { "T2" };
             notes.push(format!(
