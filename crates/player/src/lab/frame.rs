@@ -66,9 +66,11 @@ impl Lab {
             }
             let announcement = if playing {
                 self.playback_announcement(&was)
-            } else if sought || was.playing {
-                self.shell.progress = None;
+            } else if sought {
                 Some(self.arrival())
+            } else if was.playing {
+                self.shell.progress = None;
+                Some(self.position())
             } else {
                 None
             };
@@ -137,8 +139,8 @@ impl Lab {
         true
     }
 
-    /// Describes where the run has come to rest. A notice that was given on the way is repeated,
-    /// because the live region may have held it for less than a frame.
+    /// Describes where a seek has ended. A notice that was given on the way is repeated, because the
+    /// live region may have held it for less than a frame.
     fn arrival(&mut self) -> String {
         let position = self.position();
         match &self.shell.notice {
