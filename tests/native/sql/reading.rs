@@ -110,7 +110,15 @@ fn a_doubt_about_the_sessions_is_told() {
     for row in ["|  => begin;", "| 1 | | DELETE FROM t |"] {
         assert!(refusal(&format!("BEGIN; -- T1\n{row}"), MySql).message.contains("side by side"));
     }
-    assert!(refusal("-- T1     -- T2\nBEGIN;    BEGIN;", MySql).message.contains("side by side"));
+    for heading in [
+        "T1     -- T2",
+        "Session 1 (web)   Session 2 (cron)",
+        "Session 1: Alice\tSession 2: Bob",
+        "T1 (Alice) | T2 (Bob)",
+    ] {
+        let text = format!("-- {heading}\nBEGIN;    BEGIN;");
+        assert!(refusal(&text, MySql).message.contains("side by side"), "{heading}");
+    }
 }
 
 #[test]
@@ -188,6 +196,14 @@ fn ordinary_remarks_need_no_notice() {
 }
 
 #[test]
+fn a_person_in_brackets_is_another_name_of_the_session() {
+    let text = "-- Session 1 (Alice)\nBEGIN;\n-- Session 2 (Bob)\nBEGIN;\n-- Alice\nCOMMIT;";
+    let Pasted { script, notes } = Pasted::read(text, MySql).unwrap();
+    let sessions = Vec::from_iter(script.lines.iter().map(|line| &*line.session));
+    assert_eq!((sessions, notes), (vec!["T1", "T2", "T1"], Vec::new()));
+}
+
+#[test]
 fn a_legend_of_the_sessions_names_none() {
     const STEPS: &str = "INSERT INTO t VALUES (1);\nBEGIN; -- T1\nDELETE FROM t;\nBEGIN; -- T2";
     let usual = read(&format!("CREATE TABLE t (v INT);\n{STEPS}"), MySql);
@@ -195,6 +211,7 @@ fn a_legend_of_the_sessions_names_none() {
         "-- T1: updates the row\n-- T2: deletes it\nCREATE TABLE t (v INT);",
         "/* Session 1 - the writer */\n/* Session 2 - the reader */\n\nCREATE TABLE t (v INT);",
         "-- T1: updates the row, T2: deletes it\nCREATE TABLE t (v INT);",
+        "-- Session 1 (Alice)\n-- Session 2 (Bob)\nCREATE TABLE t (v INT);",
         "-- Session A (writes) and session B (reads)\nCREATE TABLE t (v INT);",
         "/*\n * T1: updates\n * T2: deletes\n */\nCREATE TABLE t (v INT);",
         "/*\nT1: updates\nT2: deletes\n*/\nCREATE TABLE t (v INT);",

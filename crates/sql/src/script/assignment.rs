@@ -16,7 +16,7 @@ const MAX_DOUBTS: usize = 3;
 /// How many characters of a comment a note quotes.
 const MAX_QUOTED: usize = 40;
 
-/// The maps have lines as their keys.
+/// The numbers are lines.
 #[derive(Default)]
 pub struct Assignment {
     /// The sessions of the blocks that begin in these lines.
@@ -27,6 +27,8 @@ pub struct Assignment {
     plain: BTreeMap<u32, Vec<String>>,
     /// The sessions that a heading describes, as `-- T1: updates` does.
     described: BTreeMap<u32, Vec<String>>,
+    /// The session of `Alice` after `-- T1 (Alice)`.
+    nicknames: BTreeMap<String, String>,
     remarks: BTreeMap<u32, Remark>,
     /// The lines of comments that look like a name, but are no known one.
     unknown: Vec<u32>,
@@ -91,14 +93,15 @@ impl Assignment {
             }
             return Ok(());
         };
-        if begins_line
-            && rest.starts_with(['\t', ' '])
-            && names::session_in(rest).is_some_and(|it| it.0 != name)
-        {
+        if begins_line && names::has_other_column(&name, rest) {
             return comment.at.refuse(
                 "this comment names two sessions, but sessions side by side are not supported; name \
                  one, and put each statement on its own line",
             );
+        }
+        let name = self.nicknames.get(&name).cloned().unwrap_or(name);
+        if let Some(nickname) = names::nickname_in(rest) {
+            self.nicknames.insert(nickname.to_string(), name.clone());
         }
         let is_plain = names::is_direct(text, rest);
         // `-- T1 and T2 race` names neither.

@@ -80,8 +80,26 @@ pub fn is_direct(comment: &str, rest: &str) -> bool {
         "now then and next finally meanwhile step go back switch return to in the";
     let mut before = words(&comment[..comment.len() - rest.len()]).map(|it| it.0);
     before.by_ref().find(|word| !is_among(LEADING, word) && word.parse::<u32>().is_err());
+    let names_one = session_in(rest).is_none() || nickname_in(rest).is_some();
     // The name itself has up to two words.
-    before.count() <= 1 && !continues(rest) && session_in(rest).is_none()
+    before.count() <= 1 && !continues(rest) && names_one
+}
+
+/// Returns the person in the brackets after a session's name: `T1 (Alice)`.
+pub fn nickname_in(rest: &str) -> Option<&str> {
+    let (name, _) = rest.trim_start().strip_prefix('(')?.split_once(')')?;
+    is_bare_name(name).then_some(name)
+}
+
+/// Returns true if another session follows a heading's name, at once or after a gap.
+pub fn has_other_column(name: &str, rest: &str) -> bool {
+    let line = rest.lines().next().unwrap_or_default();
+    let mut columns = line.split(['\t', '|']).flat_map(|it| it.split("  ")).skip(1);
+    let is_other =
+        |text: &str| session_in(text).is_some_and(|it| it.0 != name) && nickname_in(text).is_none();
+    let is_heading = |text: &str| session_in(text).is_some_and(|it| !continues(it.1));
+    rest.starts_with(['\t', ' ']) && is_other(rest)
+        || columns.any(|it| is_other(it) && is_heading(it))
 }
 
 /// Returns true if a comment speaks of a place or a move: `in the other tab`, `switch back`.
