@@ -3,7 +3,7 @@
 //! Drawings tag their elements with the word of a thing and with its node. So the page, the files and
 //! the review of lessons all look at what is really drawn.
 
-use super::{Area, Colour, Element, Point, Shape};
+use super::{Area, Colour, Element, Point, Shape, Subject};
 use interleave_model::types::NodeId;
 use interleave_scenario::staging::Phrase;
 use interleave_scenario::thing::{Part, Thing};
@@ -54,6 +54,15 @@ impl Element {
     #[doc(hidden)]
     pub fn emphasis(&self) -> Option<&'static str> {
         (self.class == LIT).then_some(EMPHASIS)
+    }
+
+    /// Returns the node that a tap on the element selects.
+    #[doc(hidden)]
+    pub fn node(&self) -> Option<NodeId> {
+        if let Some(Subject::Node(node)) = self.subject {
+            return Some(node);
+        }
+        self.tag(NODE).filter(|_| self.class.starts_with("node "))?.parse().ok().map(NodeId)
     }
 
     fn tag(&self, name: &str) -> Option<&str> {

@@ -9,6 +9,9 @@ use super::{Drawing, Element, Point, Shape, fixed};
 pub const SMALLEST: f64 = 12.0;
 /// The smallest font size in a presentation.
 pub const PRESENTED: f64 = 22.0;
+/// The least size of a target for a finger, in pixels.
+#[doc(hidden)]
+pub const FINGER: f64 = 44.0;
 
 /// A stage with more area than this is magnified until it has this much.
 const AMPLE: f64 = 860.0 * 480.0;

@@ -6,14 +6,14 @@ use super::direction::Direction;
 use super::language::{Language, words};
 use super::results::plain;
 use super::{Answers, Exercise, Prediction, Step, Suggestion, Task};
+use interleave_draw::scale::FINGER;
 use interleave_draw::text;
 
 /// The room between the stage and the row of *Back* and *Continue*.
 const WIDTH: f64 = 358.0;
 const HEIGHT: f64 = 252.0;
 
-/// The least height of a button, and the gap between any two things.
-const TARGET: f64 = 44.0;
+/// The gap between any two things.
 const GAP: f64 = 6.0;
 /// What a button adds to the width and the height of its label.
 const PADDING: (f64, f64) = (22.0, 6.0);
@@ -50,7 +50,7 @@ impl Type {
 
     /// The height of a button with the gap below it.
     fn button(self, label: &str, width: f64) -> f64 {
-        (self.lines(label, width - PADDING.0) as f64 * self.1 + PADDING.1).max(TARGET) + GAP
+        (self.lines(label, width - PADDING.0) as f64 * self.1 + PADDING.1).max(FINGER) + GAP
     }
 }
 
@@ -95,9 +95,9 @@ fn prediction_pages(prediction: &Prediction, language: &Language) -> Vec<(&'stat
         }
         // A problem keeps the head of its lesson. Its verdict has both answers, and a story.
         answers if answers.blank().is_some() => {
-            (HEAD + 2.0 * (TARGET + GAP), HEAD + 5.0 * PROSE.1 + GAP)
+            (HEAD + 2.0 * (FINGER + GAP), HEAD + 5.0 * PROSE.1 + GAP)
         }
-        Answers::Server(_) => (2.0 * (TARGET + GAP), PROSE.1 + GAP),
+        Answers::Server(_) => (2.0 * (FINGER + GAP), PROSE.1 + GAP),
     };
     vec![
         (

@@ -8,8 +8,10 @@ use super::results::plain;
 use super::screens::SCREENS;
 use super::{FullLesson, Task, fit};
 use interleave_draw::lights::Leaves;
+use interleave_draw::scale::FINGER;
 use interleave_draw::{Drawing, Element, Point, Shape};
-use interleave_scenario::thing::{Part, Things};
+use interleave_model::types::NodeId;
+use interleave_scenario::thing::{Part, Thing, Things};
 
 /// A movement is looked at this many times, besides its beginning.
 const GLANCES: u64 = 6;
@@ -77,6 +79,9 @@ fn of_task(lesson: &FullLesson, place: usize) -> Result<Vec<String>, String> {
     for (marks, key) in [(&direction.marks, "task"), (&direction.proofs, "`why`")] {
         found.extend((marks.len() > 1).then(|| format!("give the {key} only one mark")));
     }
+    if !direction.taps.is_empty() {
+        found.extend(crowded_taps(&direction, &mut Moment::at(lesson, place, Phase::Open)?));
+    }
     if let Task::Predict(prediction) = &step.task {
         let mut moment = Moment::at(lesson, place, Phase::Answered)?;
         let film = moment.film(step.rests_at()..step.ends_at(), GLANCES, SCREENS[0].stage)?;
@@ -84,6 +89,36 @@ fn of_task(lesson: &FullLesson, place: usize) -> Result<Vec<String>, String> {
         found.extend(undrawn_messages(&texts, &moment, &film));
     }
     Ok(found)
+}
+
+/// Names the first node with a move that a finger cannot pick on a phone.
+fn crowded_taps(direction: &Direction, moment: &mut Moment) -> Option<String> {
+    let mut drawn = Vec::new();
+    nodes(&moment.stage(SCREENS[0].stage, false).elements, Point::default(), &mut drawn);
+    let things = Things::of(&moment.scenario);
+    let is_out_of_reach = |word: &&String| {
+        let Ok(Thing { node: Some(node), .. }) = things.read(word, "") else { return false };
+        let is_apart = |at: Point| {
+            drawn.iter().all(|(other, there)| *other == node || there.distance(at) >= FINGER - 0.5)
+        };
+        !drawn.iter().any(|(other, at)| *other == node && is_apart(*at))
+    };
+    let word = direction.taps.iter().map(|(word, _)| word).find(is_out_of_reach)?;
+    Some(format!(
+        "on a phone, `{word}` is not drawn, or too near another node for a tap; use `try`"
+    ))
+}
+
+/// Collects the middles of the cards, dots and discs of nodes.
+fn nodes(elements: &[Element], origin: Point, found: &mut Vec<(NodeId, Point)>) {
+    for element in elements {
+        let Shape::Group(at) = element.shape else { continue };
+        let at = origin.moved(at.x, at.y);
+        match element.node() {
+            Some(node) => found.push((node, at)),
+            None => nodes(&element.children, at, found),
+        }
+    }
 }
 
 /// Names the kinds of messages that a text speaks of, and that no picture shows.

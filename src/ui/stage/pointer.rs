@@ -15,7 +15,8 @@ use web_sys::{
 use super::painter::Painter;
 use super::selected_by;
 use crate::draw::network::partition;
-use crate::draw::{Point, between};
+use crate::draw::scale::FINGER;
+use crate::draw::{Area, Point, between};
 use crate::player::panes::MenuStyle;
 use crate::player::query::Controls;
 use crate::player::scene::Selection;
@@ -441,8 +442,33 @@ impl Gestures {
     fn what(&self, target: &Element, at: Point) -> Option<Selection> {
         let named = selected_by(&self.store, target);
         let is_solid = matches!(named, Some(Selection::Node(_) | Selection::Region(_)));
-        let message = self.painter.borrow().message_at(&self.store, at).filter(|_| !is_solid);
-        message.map(Selection::Message).or(named)
+        if is_solid {
+            return named;
+        }
+        let message = || self.painter.borrow().message_at(&self.store, at).map(Selection::Message);
+        self.small_node(at).or_else(message).or(named)
+    }
+
+    /// In a lesson, a node that is drawn smaller than a finger is a target of that size all the same.
+    fn small_node(&self, at: Point) -> Option<Selection> {
+        self.store.scene().passage.as_ref()?;
+        let (stage, scale) =
+            (self.stage.get_bounding_client_rect(), self.store.page().layouts[self.lane].scale);
+        let at = Point::new(stage.left() + at.x * scale, stage.top() + at.y * scale);
+        let nodes = self.stage.query_selector_all("[data-select^='node:']").ok()?;
+        let mut nearest: Option<(f64, Element)> = None;
+        for node in (0..nodes.length()).filter_map(|nth| nodes.get(nth)?.dyn_into::<Element>().ok())
+        {
+            let rect = node.get_bounding_client_rect();
+            let (width, height) = (rect.width(), rect.height());
+            let middle = Point::new(rect.left() + width / 2.0, rect.top() + height / 2.0);
+            let target = Area::around(middle, width.max(FINGER), height.max(FINGER));
+            let is_nearer = nearest.as_ref().is_none_or(|(least, _)| middle.distance(at) < *least);
+            if width.min(height) < FINGER && target.contains(at) && is_nearer {
+                nearest = Some((middle.distance(at), node));
+            }
+        }
+        selected_by(&self.store, &nearest?.1)
     }
 
     fn menu(&self, event: &MouseEvent, target: &Element, at: Point) {

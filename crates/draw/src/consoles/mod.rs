@@ -72,12 +72,12 @@ fn fitted(consoles: &Consoles, staging: &Staging, width: f64, height: f64) -> Dr
     let mut parts = Vec::from_iter(topics.iter().map(|topic| match *topic {
         "waits" => waits::blocks(consoles, width),
         "locks" => locks::blocks(consoles, width),
-        _ => versions::blocks(consoles, width, false),
+        _ => versions::blocks(consoles, staging, width, false),
     }));
     if !fits(&parts)
         && let Some(place) = topics.iter().position(|topic| *topic == "versions")
     {
-        parts[place] = versions::blocks(consoles, width, true);
+        parts[place] = versions::blocks(consoles, staging, width, true);
     }
     let room = if fits(&parts) { height } else { height - LINE };
     let all = topics

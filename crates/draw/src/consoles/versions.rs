@@ -2,6 +2,8 @@
 
 use interleave_model::sort::SortShort;
 use interleave_model::view::consoles::{Console, Consoles, RowVersion, VersionedRow};
+use interleave_scenario::staging::Staging;
+use interleave_scenario::thing::Part;
 
 use super::marks::{CHIP, LINE, SIZE, SMALL, arrow, chip, chip_width, colour, paragraph, titled};
 use crate::{Colour, Drawing, Element, Point, text};
@@ -11,8 +13,8 @@ const CARD: (f64, f64) = (140.0, 220.0);
 const JOINT: f64 = 20.0;
 const PADDING: f64 = 6.0;
 
-/// With `is_brief`, each row gets only one line of cards.
-pub fn blocks(consoles: &Consoles, width: f64, is_brief: bool) -> Vec<Drawing> {
+/// With `is_brief`, each row gets only one line of cards. The note on the horizon is the stage's remark.
+pub fn blocks(consoles: &Consoles, staging: &Staging, width: f64, is_brief: bool) -> Vec<Drawing> {
     let (mut blocks, mut plain_rows) = (Vec::new(), Vec::new());
     for row in &consoles.rows {
         // A few rows have room for their cards in any case.
@@ -22,7 +24,8 @@ pub fn blocks(consoles: &Consoles, width: f64, is_brief: bool) -> Vec<Drawing> {
             blocks.extend(chain(consoles, row, width, is_brief));
         }
     }
-    if let Some(horizon) = &consoles.horizon {
+    if let Some(horizon) = consoles.horizon.as_ref().filter(|_| !staging.hides(None, Part::Remark))
+    {
         let mut block = Drawing::new(width, 0.0, "");
         paragraph(&mut block, horizon, SMALL, false, Colour::Ink2);
         blocks.push(block);

@@ -48,11 +48,15 @@ impl Annotations {
                 all.space.take(button);
             }
         }
+        let mut has_tally = false;
         if logs.is_none() {
             all.under.extend(quorum::rings(scene, layout));
-            all.over.extend(quorum::counts(scene, layout, &mut all.space));
+            let counts = quorum::counts(scene, layout, &mut all.space);
+            has_tally = !counts.is_empty();
+            all.over.extend(counts);
         }
-        if let Some(sides) = &sides {
+        // On an author's stage, the numbers of servers would be mistaken for further tallies.
+        if let Some(sides) = sides.as_ref().filter(|_| !(layout.insists && has_tally)) {
             all.side_names(scene, layout, sides);
         }
         all.faulty_links(scene, layout);

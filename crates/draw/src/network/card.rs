@@ -73,6 +73,11 @@ impl CardSize {
         if self.stacked { HEAD + ROW } else { HEAD }
     }
 
+    /// Returns true if its role stands below the name, and leaves room for some words beside it.
+    pub(super) fn has_beside(self, name: &str, words: &str) -> bool {
+        self.stacked && head_width(name, words) * self.zoom <= self.width
+    }
+
     fn body(self) -> f64 {
         if self.lines == 0 { 0.0 } else { self.lines as f64 * LINE + SLACK }
     }
@@ -164,7 +169,7 @@ impl Face {
             (true, false) => self.card.role.clone(),
             (false, false) => String::new(),
         };
-        let has_timer = !pins.timer || size.lines > 0;
+        let has_timer = !pins.timer || size.lines > 0 || size.has_beside(&self.name, "999 ms");
         if says(&self.name) && says(&role) && has_timer { self.body(size).1 } else { Fit::Missing }
     }
 

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use super::card::{CardSize, Condition, Face, head_width, line_width, role_in_full};
 use super::lines::Fit;
+use super::logs;
 use crate::client;
 use crate::notices::Notices;
 use crate::scene::{Scene, slowed};
@@ -65,6 +66,8 @@ pub struct Needs {
     pub(crate) changes_network: bool,
     /// True if an author has named the tally of a quorum, which gets a line above the cards.
     pub(super) shows_tally: bool,
+    /// The width for the longest log with its values, if an author has named the pictures.
+    pub(super) log: f64,
     /// For each node with pinned parts, a card with the largest of them.
     pub(super) pinned: Vec<(NodeId, Face)>,
     /// True if an author has named the pictures, so that none may be left out.
@@ -168,6 +171,9 @@ impl Needs {
             for line in &card.lines {
                 self.values = self.values.max(line_width(line, FEW_CHIPS));
                 self.chips = self.chips.max(line_width(line, usize::MAX));
+            }
+            if self.insists {
+                self.log = self.log.max(logs::full_width(&run.node(node).view.panels));
             }
             self.name = self.name.max(head_width(name, ""));
             self.role = self.role.max(head_width(name, &card.role));

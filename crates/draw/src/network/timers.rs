@@ -16,18 +16,31 @@ pub fn timers(scene: &Scene, layout: &Layout, now: f64) -> Vec<Element> {
     let draw = |node: &SharedNode| {
         let (bar, left, colour) = timer_bar(scene, layout, node, now)?;
         let (card, size) = (&scene.board.cards[node.id.index()], layout.card(node.id)?);
-        let is_pinned = card.pins.timer && size.lines > 0;
-        let bar = if is_pinned { bar.inset([0.0, bar.height - THICK, 0.0, 0.0]) } else { bar };
+        let has_line = card.pins.timer && size.lines > 0;
+        let bar = if has_line { bar.inset([0.0, bar.height - THICK, 0.0, 0.0]) } else { bar };
         let part = |width: f64| Element::area(Area { width, ..bar }).corner(bar.height / 2.0);
-        let bars = vec![part(bar.width).fill(Colour::Line), part(bar.width * left).fill(colour)];
-        if !is_pinned {
+        let mut bars =
+            vec![part(bar.width).fill(Colour::Line), part(bar.width * left).fill(colour)];
+        if !card.pins.timer {
             return Some(bars);
         }
         let due = node.timers.iter().find(|timer| Some(timer.name) == card.timer)?.due_at;
         let words = time_left(due.saturating_sub(now as Time));
-        let words = Element::text(bar.at.moved(0.0, -4.0), SMALLEST * size.zoom, words).bold();
+        let text = |at, words: &str| Element::text(at, SMALLEST * size.zoom, words).bold();
         let group = Element::group(Point::default()).of(Part::Timer.word()).of_node(node.id);
-        Some(vec![Element { children: bars, ..group }.child(words)])
+        if has_line {
+            let words = text(bar.at.moved(0.0, -4.0), &words);
+            return Some(vec![Element { children: bars, ..group }.child(words)]);
+        }
+        // On a card without lines, the time stands beside the name.
+        let (name, card) = (scene.cast.name(node.id), layout.rect(node.id));
+        let words = match size.has_beside(name, "999 ms left") {
+            true => &words,
+            false => words.trim_end_matches(" left"),
+        };
+        let at = Point::new(card.right(), card.at.y).moved(-8.0 * size.zoom, 19.0 * size.zoom);
+        bars.extend(size.has_beside(name, words).then(|| group.child(text(at, words).end())));
+        Some(bars)
     };
     scene.nodes.iter().filter_map(draw).flatten().collect()
 }

@@ -1,6 +1,6 @@
 //! Problems on logical clocks: timestamps, concurrency and cuts in a space-time diagram.
 
-use super::{Blank, Dice, Form, Item, Kind, Problem, Proof, Trial, listed};
+use super::{Blank, Dice, Form, Item, Kind, Problem, Proof, Trial, listed, mark};
 use interleave_model::types::Time;
 use interleave_scenario::limits::MANUAL_STEP;
 
@@ -147,11 +147,14 @@ fn lamport(dice: &mut Dice, level: u8) -> Option<Problem> {
     names.sort();
     let question =
         format!("All clocks start at 0. Which Lamport timestamps do {} get?", listed(&names));
-    let why = "Every event adds 1 to the clock of its process. Before that, a receive event takes \
-               the maximum of this clock and the timestamp of the message.";
+    let why = format!(
+        "{} adds 1 to the clock of its process. Before that, a receive event takes the maximum of \
+         this clock and the timestamp of the message.",
+        mark("Every event", &names)
+    );
     let questions = names.iter().map(|name| format!("lamport {name}")).collect();
     let blank = Blank { at: diagram.end(), questions, form: Form::Numbers { names, bound: 11 } };
-    Some(diagram.problem("lamport", question, why, blank))
+    Some(diagram.problem("lamport", question, &why, blank))
 }
 
 fn vector(dice: &mut Dice, level: u8) -> Option<Problem> {
@@ -161,14 +164,17 @@ fn vector(dice: &mut Dice, level: u8) -> Option<Problem> {
     let question = format!(
         "All clocks start at 0. Which vector timestamp does [event {name}](see: \"{name}\") get?"
     );
-    let why = "Every event adds 1 to the entry of its own process. Before that, a receive event \
-               takes the maximum of its vector and that of the message, entry by entry.";
+    let why = format!(
+        "{} adds 1 to the entry of its own process. Before that, a receive event takes the maximum \
+         of its vector and that of the message, entry by entry.",
+        mark("Every event", &[&name])
+    );
     let names = PROCESSES[..diagram.processes].iter().map(|name| name.to_string()).collect();
     let form = Form::Numbers { names, bound: EVENTS_BOUND };
     Some(diagram.problem(
         "vector",
         question,
-        why,
+        &why,
         Blank::new(diagram.end(), format!("vector {name}"), form),
     ))
 }
@@ -194,11 +200,15 @@ fn concurrent(dice: &mut Dice, level: u8) -> Option<Problem> {
     };
     let question =
         format!("Tap every event that is concurrent with [event {name}](see: \"{name}\").");
-    let why = "Two events are concurrent if each vector is greater than the other in some entry.";
+    let apart = Vec::from_iter(others.iter().filter(|it| !is_ordered(it)).copied());
+    let why = format!(
+        "An event is {} if each of their two vectors is greater than the other in some entry.",
+        mark(&format!("concurrent with {name}"), &diagram.names(&apart))
+    );
     let form = Form::Some(diagram.names(&others).into_iter().map(Item::plain).collect());
     let blank = Blank::new(diagram.end(), format!("concurrent {name}"), form);
     let proof = Proof { from: 0, trials: others.iter().map(trial).collect() };
-    Some(Problem { proof, ..diagram.problem("vector", question, why, blank) })
+    Some(Problem { proof, ..diagram.problem("vector", question, &why, blank) })
 }
 
 fn cut(dice: &mut Dice, level: u8) -> Option<Problem> {

@@ -2,7 +2,7 @@
 //!
 //! A generator only sets the scene. It may work out the answer in order to reject a dull problem, but the
 //! engine alone says what is right. Lessons and result links name a problem by those three values, so
-//! a published generator never changes: add a kind instead.
+//! the scenario and the question of a published kind never change: add a kind instead.
 
 mod blank;
 mod clocks;
@@ -156,6 +156,11 @@ fn listed(words: &[impl AsRef<str>]) -> String {
         [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
         few => few.concat(),
     }
+}
+
+/// A mark on some words of the stage.
+fn mark(words: &str, texts: &[impl AsRef<str>]) -> String {
+    format!("[{words}](see: \"{}\")", Vec::from_iter(texts.iter().map(AsRef::as_ref)).join("|"))
 }
 
 fn spaced(numbers: &[u64]) -> String {

@@ -92,8 +92,8 @@ impl Acceptors {
     fn problem(&self, lines: &str, question: String, why: &str, blank: Blank) -> Problem {
         Problem {
             scenario: self.scenario() + lines,
-            shown: "accepted n1.value Prepare Promise Accept",
-            hidden: "remark timer quorum promise Accepted",
+            shown: "accepted n1.value Prepare Promise",
+            hidden: "remark timer quorum promise Accept Accepted",
             withheld: "",
             question,
             why: why.to_string(),
@@ -138,10 +138,20 @@ fn value(dice: &mut Dice, level: u8) -> Option<Problem> {
         listed(&names(quorum)),
         nodes.join(",")
     );
-    let why = "A proposer takes the value with the highest ballot among those that its promises \
-               report. It may use its own value only if they report none.";
+    let winner = quorum.iter().max_by_key(|acceptor| all.accepted[**acceptor])?;
+    let why = match right {
+        Some(_) => format!(
+            "Of the acceptors that answer, {} reports [the value with the highest ballot]\
+             (see:n{}.accepted), so P must propose that value.",
+            NAMES[*winner],
+            winner + 2
+        ),
+        None => "None of the acceptors that answer reports a value, so P may propose \
+                 [its own](see:n1.value)."
+            .to_string(),
+    };
     let blank = Blank::new(0, format!("must_propose {}", nodes.join(" ")), Form::One(items));
-    Some(all.problem(&all.round(quorum), question, why, blank))
+    Some(all.problem(&all.round(quorum), question, &why, blank))
 }
 
 fn open(dice: &mut Dice, level: u8) -> Option<Problem> {
@@ -169,7 +179,8 @@ fn open(dice: &mut Dice, level: u8) -> Option<Problem> {
     let form = Form::Some(values.iter().map(|value| Item::plain(VALUES[*value])).collect());
     let question = "No message is on its way, and P may hear from any majority. Tap every value \
                     that can still be chosen.";
-    let why = "A value can be chosen if it has the highest ballot in some majority.";
+    let why = "A value can be chosen if it has the highest ballot in some majority, because a \
+               proposer that hears that majority [proposes it](see:n1.value).";
     let blank = Blank::new(0, "can_be_chosen", form);
     Some(Problem { proof, ..all.problem("", question.to_string(), why, blank) })
 }

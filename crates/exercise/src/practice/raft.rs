@@ -1,6 +1,6 @@
 //! Problems on Raft: elections and the repair of a log.
 
-use super::{Blank, Dice, Form, Item, Kind, Problem, Proof, Trial, spaced};
+use super::{Blank, Dice, Form, Item, Kind, Problem, Proof, Trial, mark, spaced};
 use interleave_model::types::MILLISECOND as MS;
 
 pub const KINDS: &[Kind] = &[
@@ -12,8 +12,8 @@ pub const KINDS: &[Kind] = &[
 /// A phone has room for this many entries in a row.
 const LOG_MAX: usize = 6;
 
-const UP_TO_DATE: &str = "A server votes only if the candidate’s log is at least as up to date as \
-                          its own: it compares the last terms first, and then the lengths.";
+const UP_TO_DATE: &str = "only if the candidate’s log is at least as up to date as its own: it \
+                          compares the last terms first, and then the lengths.";
 
 /// The logs of a cluster after some terms, and the leader of the last one.
 struct Cluster {
@@ -106,7 +106,7 @@ fn about_elections(scenario: String, question: String, blank: Blank) -> Problem 
         hidden: "remark timer AppendEntries",
         withheld: "",
         question,
-        why: UP_TO_DATE.to_string(),
+        why: format!("A server votes {UP_TO_DATE}"),
         asked_at: MS,
         until: 26 * MS,
         blank,
@@ -127,7 +127,11 @@ fn votes(dice: &mut Dice, level: u8) -> Option<Problem> {
         "[{candidate}](see:{candidate}) is about to start an election. Tap the other servers that \
          will vote for it."
     );
-    Some(about_elections(scenario, question, Blank::new(MS, format!("voters {candidate}"), form)))
+    let blank = Blank::new(MS, format!("voters {candidate}"), form);
+    let why = format!("A server {} {UP_TO_DATE}", mark("votes", &["voted"]));
+    // The tally stops at a majority, so it would leave out voters.
+    let hidden = "remark timer quorum AppendEntries";
+    Some(Problem { why, hidden, ..about_elections(scenario, question, blank) })
 }
 
 fn winners(dice: &mut Dice, level: u8) -> Option<Problem> {

@@ -1,6 +1,6 @@
 //! Problems on consistent hashing: the keys that move, and the servers with copies.
 
-use super::{Blank, Dice, Form, Item, Kind, Problem, Proof, spaced};
+use super::{Blank, Dice, Form, Item, Kind, Problem, Proof, mark, spaced};
 use interleave_model::types::MILLISECOND as MS;
 
 pub const KINDS: &[Kind] = &[
@@ -74,9 +74,9 @@ fn moves(dice: &mut Dice, level: u8) -> Option<Problem> {
     let (servers, tokens) = [(3, 1), (4, 1), (4, 2)][usize::from(level) - 1];
     let ring = Ring::new(servers, tokens, if level == 1 { 5 } else { 7 }, dice);
     let (new, own) = (servers - 1, &ring.tokens[servers - 1]);
-    let moved = Vec::from_iter(ring.keys.iter().filter(|key| ring.walk(**key)[0] == new));
+    let moved = Vec::from_iter((1..).zip(&ring.keys).filter(|it| ring.walk(*it.1)[0] == new));
     // From the second level on, some problems go past position 0.
-    let wraps = moved.iter().any(|key| own.iter().all(|token| token < key));
+    let wraps = moved.iter().any(|(_, key)| own.iter().all(|token| token < key));
     if !(1..ring.keys.len()).contains(&moved.len()) || wraps && level == 1 {
         return None;
     }
@@ -85,8 +85,9 @@ fn moves(dice: &mut Dice, level: u8) -> Option<Problem> {
     let texts = [
         format!("Server {name} joins the ring at {places}. Tap every key that moves to {name}."),
         format!(
-            "A key belongs to the next server clockwise. So {name} takes only the keys between each \
-             of its positions and the server before it."
+            "A key belongs to the next server clockwise. So {name} takes only {} between each of \
+             its positions and the server before it.",
+            mark("the keys", &Vec::from_iter(moved.iter().map(|(number, _)| format!("k{number}"))))
         ),
     ];
     let form =
@@ -113,8 +114,9 @@ fn copies(dice: &mut Dice, level: u8) -> Option<Problem> {
             NAMES[leaver]
         ),
         format!(
-            "The copies of a key are on the first {copies} different servers clockwise from it. \
-             A further position of a server that already has a copy is skipped."
+            "The copies of {} are on the first {copies} different servers clockwise from it. \
+             A further position of a server that already has a copy is skipped.",
+            mark("a key", &["k1"])
         ),
     ];
     let others = (0..servers).filter(|server| *server != leaver);

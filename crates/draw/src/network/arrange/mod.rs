@@ -174,6 +174,10 @@ pub fn sizes(needs: &Needs) -> Vec<(f64, CardSize)> {
             if dropped > 0.0 {
                 sizes.push((worth - COSTS.0, size.stacked(true)));
             }
+            // Cards to which an author has left no line give its room to the messages.
+            if needs.insists && (needs.lines, lines) == (0, 1) {
+                sizes.push((worth, CardSize::new(width, 0).stacked(true)));
+            }
             if (lines, width) == (needed, full) {
                 let steps = (1..).map(|step| worth - dropped + ZOOMS.1 * f64::from(step));
                 sizes.extend(steps.zip(ZOOMS.0.map(|by| size.zoomed(by))));

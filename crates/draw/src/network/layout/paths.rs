@@ -1,6 +1,6 @@
 //! The paths of links and messages: quadratic curves from edge to edge that avoid other cards.
 
-use super::Places;
+use super::{Places, REACH};
 use crate::network::way::{beside, exit, path, point_on};
 use crate::{Area, Point};
 use interleave_model::types::NodeId;
@@ -70,7 +70,9 @@ impl Places {
             let (start, stop) = (end(one), end(other));
             let far = (a.y - b.y).abs() / (rows.pitch * (self.row_count() - 1.0).max(1.0));
             let in_column = (a.x - b.x).abs() < 1.0;
-            let depth = if in_column { self.arcs * (0.7 + 1.1 * far) + side } else { 0.0 };
+            // An arc reaches half as far as its control point, and leaves room for a message on it.
+            let depth = (self.arcs * (0.7 + 1.1 * far)).min(2.0 * (self.arcs - REACH) - LANE);
+            let depth = if in_column { depth + side } else { 0.0 };
             return [start, start.towards(stop, 0.5).moved(-depth, 0.0), stop];
         }
         let client = self.names.is_client(from) || self.names.is_client(to);

@@ -15,6 +15,8 @@ const MARGIN: f64 = 12.0;
 const ROW: (f64, f64) = (26.0, 84.0);
 /// The heights of the indexes above rows and of the legend below them.
 const ROWS_HEAD_AND_FOOT: (f64, f64) = (22.0, 24.0);
+/// The room behind logs, for a note or for an entry that the reader adds.
+const BEHIND_LOGS: f64 = 68.0;
 /// The narrowest and the widest column below a server.
 const COLUMN: (f64, f64) = (66.0, 170.0);
 /// The width for the clients and the heads of rows, to the left of columns.
@@ -134,9 +136,11 @@ impl Places {
         self.cards = Some([size, client]);
 
         let clients = if aside { MARGIN + client.width } else { 0.0 };
-        // Beside rows that an author has asked for, the logs matter more than the messages.
-        let share = if needs.insists && narrow { 0.1 } else { 0.25 };
-        self.arcs = between((area.width - clients) * share, 60.0, 190.0);
+        // Beside rows that an author has asked for, messages get the room that the logs leave.
+        self.arcs = match needs.insists && narrow {
+            true => between(area.width - width - needs.log - BEHIND_LOGS, 60.0, 124.0),
+            false => between((area.width - clients) * 0.25, 60.0, 190.0),
+        };
         let x = area.at.x + clients + self.arcs + width / 2.0;
         let mut order: Vec<NodeId> = names.servers().collect();
         for (node, _, y) in moved.iter().filter(|(node, ..)| node.0 < names.servers) {

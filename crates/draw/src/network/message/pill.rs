@@ -31,6 +31,16 @@ const RECEDED: f64 = 0.4;
 /// The width of a pill's edge around its token.
 const RIM: f64 = 2.0;
 
+/// How far from its message a pill may stand.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Reach {
+    /// It still covers the place of the message.
+    OnPath,
+    /// Within [`LEASH`].
+    Near,
+    Anywhere,
+}
+
 /// The look of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Look {
@@ -41,12 +51,15 @@ pub struct Look {
 }
 
 impl Look {
-    /// The look of a message: it has the colour of its sender, unless it is a refusal.
+    /// The look of a message: it has the colour of its sender, unless it is a refusal or from a
+    /// generation that the sender has left.
     pub fn of(flight: &Flight, scene: &Scene) -> Look {
+        let present = scene.node(flight.name.from).and_then(|node| node.view.generation);
+        let is_stale = flight.generation.zip(present).is_some_and(|(own, present)| own < present);
         let colour = match scene.board.cards.get(flight.name.from.index()).map(|card| card.tone) {
             _ if flight.refusal => Colour::Violated,
             None => Colour::Client,
-            Some(tone @ (Tone::Leading | Tone::Trying)) => tone.colour(),
+            Some(tone @ (Tone::Leading | Tone::Trying)) if !is_stale => tone.colour(),
             Some(_) => Colour::Following,
         };
         let hue = token_of(flight, scene).and_then(|token| token.hue).map(Colour::generation);
@@ -150,6 +163,11 @@ impl<'a> Pill<'a> {
         self.words.as_ref().is_some_and(|(rows, _)| !rows.is_empty())
     }
 
+    /// Returns true if it shows a token with a number, which says the most of its words.
+    fn has_stamp(&self) -> bool {
+        self.has_words() && self.token.as_ref().is_some_and(|token| token.stamp.is_some())
+    }
+
     /// The area that shows the message.
     pub fn area(&self) -> Area {
         let dot = Area::around(self.at(), ROW + PADDING.1, ROW + PADDING.1);
@@ -164,25 +182,37 @@ impl<'a> Pill<'a> {
     /// Gives the message its words, in one row or in a few, if there is room near it. With `insist`,
     /// they may stand anywhere.
     pub fn say(&mut self, words: &str, space: &mut Space, insist: bool) {
+        self.say_within(words, space, if insist { Reach::Anywhere } else { Reach::Near });
+    }
+
+    fn say_within(&mut self, words: &str, space: &mut Space, reach: Reach) {
         self.recedes = words.is_empty();
-        let whole = text::width(words, SMALLEST, true);
-        let leash = if insist { (f64::MAX, f64::MAX) } else { LEASH };
-        if let Some(placed) = self.carry(words, space, leash) {
-            self.words = Some(placed);
+        let (whole, insist) = (text::width(words, SMALLEST, true), reach == Reach::Anywhere);
+        let leash = match reach {
+            Reach::OnPath => (0.0, 0.0),
+            Reach::Near => LEASH,
+            Reach::Anywhere => (f64::MAX, f64::MAX),
+        };
+        if let Some((token, placed)) = self.carry(words, space, leash) {
+            (self.token, self.words) = (Some(token), Some(placed));
             return;
         }
         let token = self.token.take();
-        let attempt = |room: f64| {
+        let mut attempt = |room: f64, rows_max: usize, leash: (f64, f64)| {
             let rows = text::wrap(words, SMALLEST, true, room.min(WIDEST));
             let width = rows.iter().map(|row| text::width(row, SMALLEST, true)).reduce(f64::max)?;
             let (width, height) = (width + PADDING.0, rows.len() as f64 * ROW + PADDING.1);
             let reach = (width / 2.0 + leash.0, height / 2.0 + leash.1);
             let wanted = Area::around(self.at(), width, height);
-            (rows.len() <= 2 + usize::from(whole > WIDEST))
-                .then(|| Some((rows, space.claim(wanted, reach)?)))?
+            (rows.len() <= rows_max).then(|| Some((rows, space.claim(wanted, reach)?)))?
         };
+        // A narrow pill beside its message is better than a wide one far away.
+        let mut narrow = [0.8, 0.6, 0.45, 0.3].into_iter().filter(|_| insist);
+        let near = narrow.find_map(|part| attempt(whole * part, 4, LEASH));
         let rooms = [whole + 1.0, whole * 0.6, whole * 0.8].into_iter();
-        self.words = rooms.take(if whole < SHORT { 1 } else { 3 }).find_map(attempt);
+        let mut rooms = rooms.take(if whole < SHORT { 1 } else { 3 });
+        let rows_max = 2 + usize::from(whole > WIDEST);
+        self.words = near.or_else(|| rooms.find_map(|room| attempt(room, rows_max, leash)));
         if let Some(token) = token.filter(|_| self.words.is_none() && self.is_passing) {
             let area = Area::around(self.at(), chip_width(&token, SMALLEST), ROW + PADDING.1);
             (self.words, self.token) = (Some((Vec::new(), area)), Some(token));
@@ -195,18 +225,22 @@ impl<'a> Pill<'a> {
         words: &str,
         space: &mut Space,
         leash: (f64, f64),
-    ) -> Option<(Vec<String>, Area)> {
+    ) -> Option<(Chip, (Vec<String>, Area))> {
         let token = self.token.as_ref()?;
         let spaced = format!(" {words} ");
         let (before, after) = spaced.split_once(&format!(" {} ", token.text))?;
         let rows = vec![before.trim().to_string(), after.trim().to_string()];
         let (alone, height) = (chip_width(token, SMALLEST), ROW + PADDING.1);
-        let whole = margin(&rows[0]) + alone + margin(&rows[1]);
+        // Between words that say its number, it needs no stamp.
+        let mut inner = token.clone();
+        inner.stamp.take_if(|(_, number)| after.split([' ', '?']).any(|word| word == number));
+        let whole = margin(&rows[0]) + chip_width(&inner, SMALLEST) + margin(&rows[1]);
         let wanted = Area::around(self.at(), whole, height + 2.0 * RIM);
-        if let Some(area) = space.claim(wanted, (leash.0, leash.1 / 3.0)) {
-            return Some((rows, area));
+        if let Some(area) = space.claim(wanted, (leash.0.max(alone), (leash.1 / 3.0).max(ROW))) {
+            return Some((inner, (rows, area)));
         }
-        Some((Vec::new(), space.claim(Area::around(self.at(), alone, height), leash)?))
+        let area = space.claim(Area::around(self.at(), alone, height), leash)?;
+        Some((token.clone(), (Vec::new(), area)))
     }
 
     /// The token in an area, between its words if there are any.
@@ -283,23 +317,43 @@ pub fn place<'a>(
         space.release(middle);
     }
     pills.iter().for_each(|pill| space.take(pill.arrowhead()));
+    if places.insists && crossed.is_none() {
+        say_directed(&mut pills, &words, scene, &mut space);
+        return pills;
+    }
     for (nth, pill) in pills.iter_mut().enumerate() {
         // There, a broadcast says its words only once.
         if crossed.is_none() || words[nth].is_empty() || !words[..nth].contains(&words[nth]) {
             pill.say(words[nth], &mut space, false);
         }
     }
-    // What an author shows is said at least once, also where the cards leave no room near the message.
-    for nth in (0..pills.len()).filter(|_| places.insists && crossed.is_none()) {
-        let is_said = |(pill, other): (&Pill<'_>, &&str)| *other == words[nth] && pill.says_all();
-        if !words[nth].is_empty() && !pills.iter().zip(&words).any(is_said) {
+    pills
+}
+
+/// Gives words to the messages that an author shows. A pill that is pushed off its path seems to belong to
+/// another, so it leaves its path only for words that its sender does not say elsewhere, and goes far
+/// only for words that no pill has.
+fn say_directed(pills: &mut [Pill<'_>], words: &[&str], scene: &Scene, space: &mut Space) {
+    for reach in [Reach::OnPath, Reach::Near, Reach::Anywhere] {
+        for nth in 0..pills.len() {
+            let from = pills[nth].flight.name.from;
+            let says_it = |(other, pill): (usize, &Pill<'_>)| {
+                words[other] == words[nth]
+                    && match reach {
+                        Reach::OnPath => false,
+                        Reach::Near => pill.says_all() && pill.flight.name.from == from,
+                        Reach::Anywhere => pill.says_all() || pill.has_stamp(),
+                    }
+            };
+            if pills.iter().enumerate().any(says_it) {
+                continue;
+            }
             let pill = &mut pills[nth];
             pill.words.iter().for_each(|(_, area)| space.release(*area));
             pill.token = token_of(pill.flight, scene).cloned();
-            pill.say(words[nth], &mut space, true);
+            pill.say_within(words[nth], space, reach);
         }
     }
-    pills
 }
 
 /// The pills from back to front: no line or dot covers any words.

@@ -67,6 +67,7 @@ pub(super) fn words(msg: &Msg) -> String {
         Msg::Accept(accept) => format!("slot {}: accept {}?", accept.slot, accept.command.short()),
         Msg::Accepted(accepted) => format!("accepted slot {}", accepted.slot),
         Msg::Nack(nack) => format!("no, I promised {}", nack.promised),
+        Msg::Heartbeat(it) if it.chosen > 0 => format!("heartbeat, chosen: {}", it.chosen),
         Msg::Heartbeat(_) => "heartbeat".to_string(),
         Msg::Learn(learn) => format!("I lack slot {}", learn.first),
         Msg::Chosen(chosen) => match &chosen.proposals[..] {

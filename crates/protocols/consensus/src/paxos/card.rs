@@ -38,27 +38,26 @@ fn with_acceptor(mut card: Card, state: &State) -> Card {
     };
 
     let accepted = match &state.accepted {
-        Some(Proposal { ballot, value }) => CardLine::Named(
-            "accepted".into(),
-            vec![chip(value).stamped("ballot", ballot.to_string())],
-        ),
+        Some(proposal) => CardLine::Named("accepted".into(), vec![chip(proposal)]),
         None => CardLine::Text("no value yet".into(), Tone::Neutral),
     };
     card.push("accepted", accepted);
     card.about("promise").text(promise, Tone::Neutral)
 }
 
-/// A value in its colour. Neighbouring letters and digits get different ones.
-fn chip(value: &str) -> Chip {
+/// A value with its ballot, in its colour. Neighbouring letters and digits get different ones.
+fn chip(Proposal { ballot, value }: &Proposal) -> Chip {
     let sum: u64 = value.bytes().map(u64::from).sum();
-    Chip::new(value, Tone::Neutral).wearing(1 + (sum + 6) % 7)
+    Chip::new(&**value, Tone::Neutral)
+        .wearing(1 + (sum + 6) % 7)
+        .stamped("ballot", ballot.to_string())
 }
 
-/// The value that a message carries.
+/// The proposal that a message carries.
 pub(super) fn token(msg: &Msg, _to: NodeId) -> Option<Chip> {
     match msg {
-        Msg::Accept(proposal) | Msg::Accepted(proposal) => Some(chip(&proposal.value)),
-        Msg::Promise { accepted, .. } => Some(chip(&accepted.as_ref()?.value)),
+        Msg::Accept(proposal) | Msg::Accepted(proposal) => Some(chip(proposal)),
+        Msg::Promise { accepted, .. } => accepted.as_ref().map(chip),
         Msg::Prepare(_) | Msg::Nack { .. } | Msg::Inquire => None,
     }
 }

@@ -87,10 +87,13 @@ fn chip(text: String, term: u64) -> Chip {
 /// The entries that a message carries. Several have the term of the last.
 pub(super) fn token(msg: &Msg, _to: NodeId) -> Option<Chip> {
     let Msg::AppendEntries(request) = msg else { return None };
-    match request.entries.as_deref()? {
-        [entry] => Some(chip(entry.short(), entry.term)),
-        entries => Some(chip(format!("{} entries", entries.len()), entries.last()?.term)),
-    }
+    let entries = request.entries.as_deref()?;
+    let mut chip = match entries {
+        [entry] => chip(entry.short(), entry.term),
+        _ => chip(format!("{} entries", entries.len()), entries.last()?.term),
+    };
+    chip.tentative = request.prev_log_index + entries.len() as u64 > request.leader_commit;
+    Some(chip)
 }
 
 /// Adds what a server waits for.
@@ -239,11 +242,16 @@ pub(super) fn words(msg: &Msg) -> String {
     }
 }
 
-/// What an AppendEntries says as a probe: the index and the term of the previous entry. It only
-/// counts its entries, or their token would take the place of these words.
+/// What an AppendEntries says as a probe: the index and the term of the previous entry. It names
+/// its entries by index, or their token would take the place of these words.
 pub(super) fn probe_words(request: &AppendEntries) -> String {
     let count = request.entries.as_deref().map_or(0, <[Entry]>::len);
-    format!("prev {}, term {}: {count} new", request.prev_log_index, request.prev_log_term)
+    let (prev, term) = (request.prev_log_index, request.prev_log_term);
+    match count as u64 {
+        0 => format!("prev {prev}, term {term}"),
+        1 => format!("prev {prev}, term {term}; entry {}", prev + 1),
+        count => format!("prev {prev}, term {term}; entries {}–{}", prev + 1, prev + count),
+    }
 }
 
 /// Returns true for a heartbeat, and for its plain answer.

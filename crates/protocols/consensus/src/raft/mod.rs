@@ -422,10 +422,16 @@ impl Protocol for Raft {
         view::message(msg, names)
     }
 
-    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+    fn message_words(&self, msg: &Msg, names: NodeNames) -> String {
         match msg {
             Msg::AppendEntries(request) if self.back_up == BackUp::Entry => {
                 card::probe_words(request)
+            }
+            // Without clients, only no-ops are committed.
+            Msg::AppendEntries(AppendEntries { entries: None, leader_commit, .. })
+                if names.clients > 0 && *leader_commit > 0 =>
+            {
+                format!("heartbeat, committed: {leader_commit}")
             }
             _ => card::words(msg),
         }

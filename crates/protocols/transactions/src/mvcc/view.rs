@@ -244,7 +244,7 @@ fn line_spot(line: &Line) -> Spot {
                 Some(asked) if quiet => asked.to_string(),
                 // The keys in the answer already say what the search looked for.
                 Some(asked) if asked.starts_with("read ") && answer.contains('=') => {
-                    format!("read {answer}")
+                    format!("search → {answer}")
                 }
                 Some(asked) => format!("{asked} → {answer}"),
                 None => format!("→ {answer}"),
