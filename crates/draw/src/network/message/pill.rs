@@ -10,6 +10,7 @@ use crate::network::{partition, token};
 use crate::scale::SMALLEST;
 use crate::scene::{Scene, WORDED_MAX};
 use crate::{Area, Colour, Element, Point, text};
+use interleave_model::sort::SortShort;
 use interleave_model::view::{Chip, Tone};
 use interleave_sim::session::{Flight, Loss};
 
@@ -23,6 +24,10 @@ const SHORT: f64 = 64.0;
 const WIDEST: f64 = 190.0;
 /// The greatest distance of a pill's edge from the place of its message, across and down.
 const LEASH: (f64, f64) = (48.0, 72.0);
+/// How far a token may move and still cover the place of its message.
+const ON_PATH: (f64, f64) = (12.0, 11.0);
+/// With more messages than this on an author's stage, a broadcast says its words only once.
+const FEW: usize = 4;
 /// The side of the square that is kept free for the head of an arrow.
 const ARROWHEAD: f64 = 9.0;
 /// The opacity of a message in the background.
@@ -230,17 +235,22 @@ impl<'a> Pill<'a> {
         let spaced = format!(" {words} ");
         let (before, after) = spaced.split_once(&format!(" {} ", token.text))?;
         let rows = vec![before.trim().to_string(), after.trim().to_string()];
-        let (alone, height) = (chip_width(token, SMALLEST), ROW + PADDING.1);
         // Between words that say its number, it needs no stamp.
         let mut inner = token.clone();
         inner.stamp.take_if(|(_, number)| after.split([' ', '?']).any(|word| word == number));
         let whole = margin(&rows[0]) + chip_width(&inner, SMALLEST) + margin(&rows[1]);
-        let wanted = Area::around(self.at(), whole, height + 2.0 * RIM);
-        if let Some(area) = space.claim(wanted, (leash.0.max(alone), (leash.1 / 3.0).max(ROW))) {
+        let wanted = Area::around(self.at(), whole, ROW + PADDING.1 + 2.0 * RIM);
+        let reach = (leash.0.max(whole / 2.0 - ROW / 2.0), (leash.1 / 3.0).max(ON_PATH.1));
+        if let Some(area) = space.claim(wanted, reach) {
             return Some((inner, (rows, area)));
         }
-        let area = space.claim(Area::around(self.at(), alone, height), leash)?;
-        Some((token.clone(), (Vec::new(), area)))
+        let leash = (leash.0.max(ON_PATH.0), leash.1.max(ON_PATH.1));
+        Some((token.clone(), (Vec::new(), self.bare_token(space, leash)?)))
+    }
+
+    fn bare_token(&self, space: &mut Space, leash: (f64, f64)) -> Option<Area> {
+        let width = chip_width(self.token.as_ref()?, SMALLEST);
+        space.claim(Area::around(self.at(), width, ROW + PADDING.1), leash)
     }
 
     /// The token in an area, between its words if there are any.
@@ -330,18 +340,29 @@ pub fn place<'a>(
     pills
 }
 
-/// Gives words to the messages that an author shows. A pill that is pushed off its path seems to belong to
-/// another, so it leaves its path only for words that its sender does not say elsewhere, and goes far
-/// only for words that no pill has.
+/// Gives words to the messages that an author shows, the rarest first. A pill that is pushed off its path
+/// seems to belong to another, so it leaves its path only for words that its sender does not say
+/// elsewhere, and goes far only for words that no pill has.
 fn say_directed(pills: &mut [Pill<'_>], words: &[&str], scene: &Scene, space: &mut Space) {
+    let mut order = Vec::from_iter(0..pills.len());
+    order.sort_short_by_key(|nth| words.iter().filter(|it| **it == words[*nth]).count());
+    let is_crowd = words.iter().filter(|it| !it.is_empty()).count() > FEW;
+    // No pill may cover another message.
+    let spot = |pill: &Pill<'_>| Area::around(pill.at(), ARROWHEAD, ARROWHEAD);
+    for (pill, _) in pills.iter_mut().zip(words).filter(|(_, words)| !words.is_empty()) {
+        pill.words = pill.bare_token(space, ON_PATH).map(|area| (Vec::new(), area));
+    }
+    let dots = pills.iter().zip(words).filter(|(pill, it)| !pill.has_words() && !it.is_empty());
+    dots.for_each(|(pill, _)| space.take(spot(pill)));
     for reach in [Reach::OnPath, Reach::Near, Reach::Anywhere] {
-        for nth in 0..pills.len() {
+        for &nth in &order {
             let from = pills[nth].flight.name.from;
             let says_it = |(other, pill): (usize, &Pill<'_>)| {
+                let is_sibling = pill.says_all() && pill.flight.name.from == from;
                 words[other] == words[nth]
                     && match reach {
-                        Reach::OnPath => false,
-                        Reach::Near => pill.says_all() && pill.flight.name.from == from,
+                        Reach::OnPath => is_sibling && is_crowd,
+                        Reach::Near => is_sibling,
                         Reach::Anywhere => pill.says_all() || pill.has_stamp(),
                     }
             };
@@ -349,9 +370,12 @@ fn say_directed(pills: &mut [Pill<'_>], words: &[&str], scene: &Scene, space: &m
                 continue;
             }
             let pill = &mut pills[nth];
-            pill.words.iter().for_each(|(_, area)| space.release(*area));
+            space.release(pill.words.as_ref().map_or(spot(pill), |(_, area)| *area));
             pill.token = token_of(pill.flight, scene).cloned();
             pill.say_within(words[nth], space, reach);
+            if !pill.has_words() && !pill.recedes {
+                space.take(spot(pill));
+            }
         }
     }
 }
