@@ -72,7 +72,7 @@ var boot = {
 
   // A lesson or a course that is not part of the site, in the address or in this file; their editor,
   // and the grading page.
-  const isOwn = () => /^#\/(([lc]|practice)\/|write(\/|$)|(preview|course|grade)\/?$)/.test(location.hash) ||
+  const isOwn = () => /^#\/([lc]\/|(write|practice)(\/|$)|(preview|course|grade)\/?$)/.test(location.hash) ||
     (!location.hash.startsWith('#/') && document.getElementById('lesson-source') !== null);
   if (isOwn()) Object.assign(root, { place: 'lesson', own: '1' });
   addEventListener('hashchange', (event) => {

@@ -6,9 +6,10 @@ use maud::{Markup, PreEscaped, html};
 
 use super::pages::{Page, header};
 use super::scenario::THUMBNAIL;
-use crate::draw::Drawing;
+use crate::draw::{Drawing, Theme, svg};
+use crate::lesson::evidence::SCREENS;
 use crate::lesson::moment::Moment;
-use crate::lesson::{Answers, FullLesson, Task};
+use crate::lesson::{Answers, FullLesson, Prediction, Task};
 
 /// Returns the address of the page, from the root of the site.
 pub fn address(lesson: &FullLesson) -> String {
@@ -27,11 +28,14 @@ pub fn page(lesson: &FullLesson, place: Markup) -> Page {
         article.lesson-text {
             p { (lesson.question) }
             h1 { (lesson.title) }
-            @for step in &lesson.steps {
+            @for (place, step) in lesson.steps.iter().enumerate() {
                 section {
                     h2 { (step.title) }
                     (PreEscaped(&step.html))
                     @match &step.task {
+                        Task::Predict(prediction) if step.blank().is_some() => {
+                            (problem(lesson, place, prediction).unwrap_or_default())
+                        }
                         Task::Predict(prediction) => {
                             p { strong { (PreEscaped(&prediction.question)) } }
                             @if let Answers::Choices(choices) = &prediction.answers {
@@ -63,6 +67,18 @@ pub fn page(lesson: &FullLesson, place: Markup) -> Page {
         picture: Some(Box::new(move || poster(&pictured, 1200.0, 630.0))),
         thumbnails: BTreeMap::new(),
     }
+}
+
+/// Returns a generated problem, with the picture that its question is about.
+fn problem(lesson: &FullLesson, place: usize, prediction: &Prediction) -> Option<Markup> {
+    let picture = Moment::of(lesson, place, false).ok()?.stage(SCREENS[0].stage, false);
+    let options = prediction.options(&lesson.steps[place]).ok()?;
+    let (right, _) = options.iter().find(|(_, is_right)| *is_right)?;
+    Some(html! {
+        figure { (PreEscaped(svg::write(&picture, Theme::Light))) }
+        p { strong { (PreEscaped(&prediction.question)) } }
+        (answer(&html! { (right) ". " (PreEscaped(&prediction.why)) }.into_string()))
+    })
 }
 
 /// Returns an explanation that stays folded until the reader asks for it.

@@ -39,7 +39,11 @@ test('each press tells one sentence, plays its movement, and lights its mark alo
 
   await hearOut(page);
   assert.equal(await page.locator('.beat').count(), 0);
+  await setFrameMs(page, 0);
   await button(page, 'y, its own value').tap();
+  // The way on leads through the verdict.
+  await button(page, 'Continue').tap();
+  await setFrameMs(page, 100);
   await result(page, 'Not quite.');
   await restsAt(page, 125_000);
   await fitsPhone(page, 'the verdict');
@@ -52,6 +56,7 @@ test('an exercise is solved on the stage, whose nodes offer only its moves', PHO
   await page.waitForURL(/\?step=2#/);
   await hearOut(page);
   assert.deepEqual(await page.locator('.exercise .choice').allInnerTexts(), ['Wait']);
+  assert.equal(await page.locator('.has-moves').count(), 3);
   await page.locator('#focus-n4').tap();
   assert.deepEqual(await page.getByRole('menuitem').allInnerTexts(), ['Crash Y']);
   await page.getByRole('menuitem').tap();
@@ -107,6 +112,44 @@ test('a tap on a key of the ring chooses it', PHONE, async ({ open, page }) => {
   await open({ hash: '#/practice/hashing-moves/1' });
   await page.locator('[data-key=k2]').tap();
   await eventually(async () => assert.deepEqual(await page.locator('.blank [aria-pressed=true]').allInnerTexts(), ['k2']));
+});
+
+test('a tap on an event chooses it, and neither rewinds nor colours the diagram', PHONE, async ({ open, page }) => {
+  await open({ hash: '#/practice/clocks-concurrent/7' });
+  await page.locator('.lesson[data-engines] .blank').waitFor();
+  const time = await page.locator('#app').getAttribute('data-time');
+  assert.ok(await button(page, 'Check').isDisabled(), 'nothing is chosen yet');
+  const box = await page.locator('.spacetime canvas').boundingBox();
+  const chosen = page.locator('.blank [aria-pressed=true]');
+  // The diagram is a canvas, so a finger feels its way along both lanes.
+  for (let part = 0.1; part < 1 && await chosen.count() === 0; part += 0.06) {
+    for (const lane of [0.3, 0.75]) await page.touchscreen.tap(box.x + box.width * part, box.y + box.height * lane);
+  }
+  assert.ok(await chosen.count() > 0);
+  assert.equal(await page.locator('#app').getAttribute('data-time'), time);
+});
+
+test('a finger that just misses a small node still picks it', PHONE, async ({ open, page }) => {
+  await open({ hash: '#/practice/hashing-copies/1' });
+  await page.locator('.lesson[data-engines] .blank').waitFor();
+  const name = await page.locator('.blank .choice').first().getAttribute('data-item');
+  const box = await page.locator(`[data-token][data-select='node:${name}'] circle`).first().boundingBox();
+  assert.ok(box.width < 36);
+  const group = await page.locator(`[data-token][data-select='node:${name}']`).boundingBox();
+  const [dx, dy] = group.width < group.height ? [20, 0] : [0, 20];
+  await page.touchscreen.tap(group.x + group.width / 2 + dx, group.y + group.height / 2 + dy);
+  await page.locator(`.blank [data-item=${name}][aria-pressed=true]`).waitFor();
+});
+
+test('a reloaded lesson keeps its picture in view, and its paper has every step', PHONE, async ({ open, page }) => {
+  await open({ path: 'lessons/which-entries-are-safe/', query: 'step=3' });
+  await page.reload();
+  await ready(page);
+  await page.locator('.beat').waitFor();
+  assert.equal(await page.evaluate(() => scrollY), 0);
+  await page.emulateMedia({ media: 'print' });
+  assert.equal(await page.locator('.lesson-text h2:visible').count(), await page.locator('.lesson-steps li').count());
+  assert.ok(await page.locator('.lesson-text figure svg').first().isVisible(), 'a problem has its picture');
 });
 
 for (const subject of ['raft', 'paxos', 'clocks', 'hashing', 'mvcc']) {

@@ -217,7 +217,11 @@ impl Trace for Recorded<'_> {
         let (info, names) = (self.run.info(), self.run.names());
         let Some(event) = self.run.event(number) else { return Default::default() };
         let cast = self.run.cast();
-        (self.describe)(&event, info, names).map(|line| cast.retell(&line))
+        let [what, details] = (self.describe)(&event, info, names).map(|line| cast.retell(&line));
+        match self.given_name(&event) {
+            Some(name) => [format!("{what} (event {name})"), details],
+            None => [what, details],
+        }
     }
 
     fn captions(&mut self, number: u64) -> Vec<String> {

@@ -173,7 +173,7 @@ impl Review<'_> {
                 Ok(())
             }
             Task::Exercise(it) if is_playable && it.is_challenge() => self.challenge(it),
-            Task::Exercise(it) if is_playable => self.exercise(it, scenario, &*session),
+            Task::Exercise(it) if is_playable => self.exercise(it, scenario, &*session, direction),
             _ => Ok(()),
         };
         self.idle_lines(scenario, &*session);
@@ -349,6 +349,7 @@ impl Review<'_> {
         exercise: &Exercise,
         scenario: &FullScenario,
         at_rest: &dyn Session,
+        direction: &Direction,
     ) -> Result<(), Problem> {
         let (step, goal) = (self.step, self.line("done when", 0));
         let later = |time: Time| time.max(scenario.until).saturating_add(PATIENCE);
@@ -356,6 +357,14 @@ impl Review<'_> {
         match exercise.judge(step, &nothing).map_err(at(goal))? {
             Verdict::Solved(_) if missed_goal(step, exercise, at_rest).is_none() => {
                 self.error(goal, "the exercise is done before the reader does anything");
+            }
+            Verdict::Solved(time) if direction.is_told() && time <= step.rests_at() => {
+                let message = format!(
+                    "the goal holds at {}, and an exercise is judged from the start of its step; \
+                     begin the step later, or give these beats a step of their own",
+                    Span(time)
+                );
+                return Err(Problem::error(goal, message));
             }
             Verdict::Solved(at) => {
                 self.advice(goal, format!("the exercise solves itself at {}", Span(at)));

@@ -124,6 +124,11 @@ fn taps(scene: &Scene, what: Selection) -> Vec<Choice> {
     .collect()
 }
 
+/// Returns true if a node offers moves of a lesson's exercise.
+pub fn has_taps(scene: &Scene, node: NodeId) -> bool {
+    !taps(scene, Selection::Node(node)).is_empty()
+}
+
 fn is_same_action(one: &Choice, other: &Choice) -> bool {
     matches!((&one.command, &other.command), (Command::Act(one), Command::Act(other)) if one == other)
 }

@@ -19,13 +19,18 @@ use crate::ui::state::store::loading;
 /// The number of seeds from which a new visitor gets one. Few digits are easy to pass on.
 const SEEDS: f64 = 10_000.0;
 
+const PRACTICE: &str = "practice round";
+
 /// Shows the lesson or the course of the address or of the document, or why it does not open.
 pub async fn start(fragment: &str, show: Show, show_course: ShowCourse) {
-    let is_practice = fragment.starts_with(practice::PREFIX);
+    let is_practice = fragment.starts_with(practice::PREFIX.trim_end_matches('/'));
     let source = if is_practice { round(fragment) } else { source(fragment) };
     let has_course = source.as_ref().is_ok_and(|source| is_course(&source.markdown));
-    let what =
-        if has_course || fragment.starts_with(course::link::PREFIX) { "course" } else { "lesson" };
+    let what = match has_course || fragment.starts_with(course::link::PREFIX) {
+        true => "course",
+        false if is_practice => PRACTICE,
+        false => "lesson",
+    };
     let opened = match source {
         Ok(source) if has_course => open_course(&source.markdown, show_course).await,
         Ok(source) => open_lesson(source, show).await,
@@ -173,7 +178,11 @@ fn Refusal(props: &RefusalProps) -> Html {
             <div role="alert">
                 <h1>{format!("Cannot open this {}", props.what)}</h1>
                 <p><code>{props.why.clone()}</code></p>
-                <p>{"Ask its author to send it again, perhaps as a file."}</p>
+                if props.what == PRACTICE {
+                    <p><a href="./">{"Choose a subject on the home page."}</a></p>
+                } else {
+                    <p>{"Ask its author to send it again, perhaps as a file."}</p>
+                }
             </div>
         </main>
     }

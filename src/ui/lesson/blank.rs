@@ -66,7 +66,7 @@ fn controls(visit: &Rc<Visit>, form: &Form) -> Html {
         },
         Form::Some(items) => html! {
             for (nth, item) in items.iter().enumerate() {
-                <button type="button" class="choice" {disabled}
+                <button type="button" class="choice" {disabled} data-item={item.words.clone()}
                     aria-pressed={(form.part(entered, nth) == 1).to_string()}
                     onclick={visit.on(move |visit| visit.toggle(nth))}>{&item.label}</button>
             }

@@ -23,9 +23,16 @@ pub fn head(visit: &Rc<Visit>, way: Option<&Way>) -> Html {
     let name = |step: usize| {
         language.fill(words::STEP, &[&(step + 1).to_string(), &count, &lesson.steps[step].title])
     };
-    let is_done = |other: usize| {
-        let mut records = progress.results().records.iter();
-        other < place && records.all(|record| record.step != other || record.is_answered())
+    let state = |other: usize| match progress
+        .results()
+        .records
+        .iter()
+        .find(|record| record.step == other)
+    {
+        _ if other >= place => None,
+        Some(record) if !record.is_answered() => None,
+        Some(record) if !record.right => Some("done missed"),
+        _ => Some("done"),
     };
     let chooser = visit.clone();
     let onchange = move |event: Event| {
@@ -55,7 +62,7 @@ pub fn head(visit: &Rc<Visit>, way: Option<&Way>) -> Html {
             </header>
             <ol class="lesson-steps" aria-label={label(language, words::STEPS)}>
                 for (other, known) in lesson.steps.iter().enumerate() {
-                    <li class={classes!(is_done(other).then_some("done"))}>
+                    <li class={classes!(state(other))}>
                         <button type="button" onclick={visit.on(move |visit| visit.go(other))}
                             title={known.title.clone()} aria-label={name(other)}
                             aria-current={(other == place).then_some("step")} />
@@ -107,7 +114,9 @@ pub fn foot(visit: &Rc<Visit>, way: Option<Way>, is_playing: bool) -> Html {
                 {onward(progress.full_lesson(), way)}
             }
             if awaits_check {
-                <button type="button" id="lesson-check" class="primary" disabled={!visit.is_ready()}
+                // No problem has an empty answer, so a second tap on *Continue* hands in none.
+                <button type="button" id="lesson-check" class="primary"
+                    disabled={!visit.is_ready() || visit.entered.get() == 0}
                     onclick={visit.on(|visit| visit.answer(visit.entered.get()))}>
                     {say(language, words::CHECK)}
                 </button>

@@ -153,9 +153,16 @@ impl Visit {
         self.page.get() > 0 || self.progress().place() > 0
     }
 
-    /// Goes to the next page, which may be the first of the next step.
+    /// Goes to the next page, which may be the first of the next step. A verdict is such a page.
     pub fn forward(&self) {
-        let place = self.progress().place();
+        let (place, end) = (self.progress().place(), self.progress().step().ends_at());
+        let awaits_verdict = {
+            let progress = self.progress();
+            progress.task().answer.is_some() && progress.task().right.is_none()
+        };
+        if awaits_verdict && self.is_told() {
+            return self.play_to_result(end);
+        }
         if self.has_next_page() { self.turn_to(self.page.get() + 1) } else { self.go(place + 1) }
     }
 

@@ -227,7 +227,7 @@ fn network(store: &Store, props: &StageProps, tool: &Tool, active: bool) -> Html
             <g key={u32::from(shell.fitting.size.0 > 0.0)}>
                 for id in layout.drawn() {
                     <NodeFigure key={id.0} node={Looks(Node::new(scene, id, layout, logs.as_ref()))} {active}
-                        selected={selected == Some(id)} tab={stop == id}
+                        selected={selected == Some(id)} tab={stop == id} has_moves={crate::player::menu::has_taps(scene, id)}
                         staging={view.staging.clone()}
                         changed_at={event.filter(|event| event.node.and_then(|it| layout.shown(it)) == Some(id)).map(|it| it.step)} />
                 }
@@ -319,6 +319,8 @@ struct NodeFigureProps {
     selected: bool,
     /// Whether the Tab key stops at it: only one of the nodes has a tab stop.
     tab: bool,
+    /// True if an exercise offers moves on it.
+    has_moves: bool,
     /// The step of the last event, if it was an event of this node.
     changed_at: Option<u64>,
     staging: Rc<Staging>,
@@ -327,7 +329,8 @@ struct NodeFigureProps {
 /// A node, with the halo around it that is pressed and focused.
 #[component]
 fn NodeFigure(props: &NodeFigureProps) -> Html {
-    let NodeFigureProps { node: Looks(node), active, selected, tab, changed_at, staging } = props;
+    let NodeFigureProps { node: Looks(node), active, selected, tab, changed_at, staging, .. } =
+        props;
     let (snapshot, layout) = (&node.snapshot, &node.layout);
     let Area { width, height, .. } = layout.rect(snapshot.id);
     let halo = Area::around(Point::default(), width, height).grown(HALO);
@@ -339,7 +342,7 @@ fn NodeFigure(props: &NodeFigureProps) -> Html {
     light(&mut elements, Some(snapshot.id), &staging.phrases);
     let id = |kind: &str| active.then(|| format!("{kind}-{}", snapshot.name));
     html! {
-        <g id={id("node")} class={classes!(node.class(), selected.then_some("selected"))}
+        <g id={id("node")} class={classes!(node.class(), selected.then_some("selected"), props.has_moves.then_some("has-moves"))}
             transform={format!("translate({})", layout.at(snapshot.id))}
             data-select={format!("node:{}", snapshot.name)} data-role={snapshot.view.role}
             data-up={snapshot.up.to_string()} data-paused={snapshot.paused.to_string()}>

@@ -56,6 +56,7 @@ fn the_engine_agrees_with_the_textbook_and_no_answer_is_usually_right() {
                 "{recipe}\n{text}"
             );
 
+            assert!(right > 0 || matches!(blank.form, Form::One(_)), "{recipe}: an empty answer");
             let alike = (0..blank.form.count()).filter(|it| blank.form.words(*it) == words);
             assert_eq!(alike.count(), 1, "{recipe}");
             *counts.entry((recipe.level, words)).or_default() += 1;
@@ -64,6 +65,17 @@ fn the_engine_agrees_with_the_textbook_and_no_answer_is_usually_right() {
         let most = counts.iter().max_by_key(|(_, count)| **count).expect("answers");
         assert!(*most.1 * u64::from(LEVELS) <= SEEDS * 7 / 10, "{}: {most:?}", kind.id);
         assert!(scenarios.len() as u64 > SEEDS / 2, "{}: {} problems", kind.id, scenarios.len());
+    }
+}
+
+#[test]
+fn the_explanation_of_an_update_is_that_of_its_outcome() {
+    for recipe in recipes("mvcc-update", SEEDS) {
+        let problem = recipe.problem();
+        let (blank, scenario, why) = (problem.blank, problem.scenario, problem.why);
+        let words = blank.form.words(practice::solve(&blank, &scenario).expect("an answer"));
+        let told = (why.contains("refuses"), why.contains("waits"));
+        assert_eq!(told, (words == "It fails", words == "It waits"), "{recipe}");
     }
 }
 

@@ -103,7 +103,8 @@ fn about_elections(scenario: String, question: String, blank: Blank) -> Problem 
     Problem {
         scenario,
         shown: "rows RequestVote RequestVoteReply",
-        hidden: "remark timer AppendEntries",
+        // The tally stops at a majority, so it would leave out voters.
+        hidden: "remark timer quorum AppendEntries",
         withheld: "",
         question,
         why: format!("A server votes {UP_TO_DATE}"),
@@ -129,9 +130,7 @@ fn votes(dice: &mut Dice, level: u8) -> Option<Problem> {
     );
     let blank = Blank::new(MS, format!("voters {candidate}"), form);
     let why = format!("A server {} {UP_TO_DATE}", mark("votes", &["voted"]));
-    // The tally stops at a majority, so it would leave out voters.
-    let hidden = "remark timer quorum AppendEntries";
-    Some(Problem { why, hidden, ..about_elections(scenario, question, blank) })
+    Some(Problem { why, ..about_elections(scenario, question, blank) })
 }
 
 fn winners(dice: &mut Dice, level: u8) -> Option<Problem> {

@@ -55,6 +55,21 @@ impl Script {
         Some(Script { is_mysql, is_repeatable, statements, values, is_locked })
     }
 
+    fn has_commit_after_snapshot(&self) -> bool {
+        let (mut has_snapshot, mut is_open) = (false, false);
+        for (is_alice, statement) in &self.statements {
+            match &**statement {
+                _ if *is_alice => has_snapshot |= statement == READ,
+                "BEGIN" => is_open = true,
+                "ROLLBACK" => is_open = false,
+                _ if is_open && statement != "COMMIT" => {}
+                _ if has_snapshot => return true,
+                _ => is_open = false,
+            }
+        }
+        false
+    }
+
     /// Asks for the result of a further statement of Alice.
     fn problem(
         mut self,
@@ -126,20 +141,19 @@ fn select(dice: &mut Dice, level: u8) -> Option<Problem> {
 
 fn update(dice: &mut Dice, level: u8) -> Option<Problem> {
     let script = Script::new(level, dice)?;
-    let why = match (script.is_repeatable, script.is_mysql) {
-        _ if script.is_locked && !script.is_repeatable => {
-            "Bob has written the row and not yet committed, so he holds its lock. A writer waits \
-             for another writer."
-        }
-        (true, false) => {
-            "At REPEATABLE READ, PostgreSQL refuses to update a row that another transaction has \
-             changed and committed since the snapshot. Otherwise the UPDATE waits only for an \
-             uncommitted writer."
-        }
-        _ => {
-            "Here an UPDATE works on the latest committed version of the row. It waits only while \
-             another transaction has written that row and not yet ended."
-        }
+    let keeps_snapshot = script.is_repeatable && !script.is_mysql;
+    let why = if keeps_snapshot && script.has_commit_after_snapshot() {
+        "Bob has committed a change to the row since Alice’s SELECT took her snapshot. At \
+         REPEATABLE READ, PostgreSQL then refuses her UPDATE."
+    } else if script.is_locked {
+        "Bob has written the row and not yet committed, so he holds its lock. A writer waits for \
+         another writer."
+    } else if keeps_snapshot {
+        "Alice’s first SELECT or UPDATE takes her snapshot, and Bob has committed no change since \
+         then. A write that he has rolled back does not count."
+    } else {
+        "Bob holds no lock on the row. Here an UPDATE works on the latest committed version, even \
+         if Alice has read an older one."
     };
     let items = vec![
         Item::new("It succeeds", "1 row"),
