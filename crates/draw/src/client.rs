@@ -64,6 +64,8 @@ pub fn request(op: &str) -> String {
         ["cas", key, old, new] => format!("set {key} = {new} if {old}"),
         ["transfer", from, to, amount] => format!("{amount} from {} to {}", owner(from), owner(to)),
         ["order", customer] => format!("order for {}", owner(customer)),
+        ["balance", "stock"] => "books in stock".to_string(),
+        ["balance", "shipped"] => "books shipped".to_string(),
         ["balance", account] => format!("balance of {}", owner(account)),
         _ => op.to_string(),
     }

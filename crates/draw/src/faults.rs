@@ -38,7 +38,7 @@ impl Trouble {
     }
 
     /// Returns the troubles there and back. The delay between two regions is none.
-    fn of_ways(link: &LinkPair, scene: &Scene) -> [Option<Trouble>; 2] {
+    pub(crate) fn of_ways(link: &LinkPair, scene: &Scene) -> [Option<Trouble>; 2] {
         let usual = || scene.usual_delay.mean().max(scene.board.distance(link.a, link.b));
         [&link.there, &link.back].map(|way| match Trouble::of(way, scene) {
             Some(Trouble::Slow(_)) => Trouble::beyond(way, usual()),

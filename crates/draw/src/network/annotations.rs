@@ -5,7 +5,7 @@ use super::layout::Layout;
 use super::link::Link;
 use super::logs::Logs;
 use super::space::{LABEL_HEIGHT, LABEL_SIZE, Space};
-use super::way::{beside, point_on};
+use super::way::{arrowhead, beside, point_on};
 use super::{island, partition, quorum, rows};
 use crate::faults::Trouble;
 use crate::scene::Scene;
@@ -92,6 +92,7 @@ impl Annotations {
         let mut said: Vec<Trouble> = Vec::new();
         for link in Link::all(scene, layout).iter().filter(|link| !link.apart) {
             let Some(trouble) = link.trouble else { continue };
+            self.under.extend(slow_direction(scene, link));
             if said.iter().filter(|other| **other == trouble).count() >= LABELLED {
                 continue;
             }
@@ -109,4 +110,15 @@ impl Annotations {
             self.over.extend(words.map(|words| words.fill(super::link::colour(trouble))));
         }
     }
+}
+
+/// The head of an arrow on a link that is slow in only one direction.
+fn slow_direction(scene: &Scene, link: &Link) -> Option<Element> {
+    let (slow, from, to) = match Trouble::of_ways(scene.link(link.a, link.b)?, scene) {
+        [Some(slow @ Trouble::Slow(_)), None] => (slow, link.a, link.b),
+        [None, Some(slow @ Trouble::Slow(_))] => (slow, link.b, link.a),
+        _ => return None,
+    };
+    let head = Element::path(arrowhead(&link.layout.line(from, to)));
+    link.layout.grouping.is_none().then(|| head.fill(super::link::colour(slow)))
 }

@@ -66,6 +66,10 @@ pub struct Needs {
     pub(crate) changes_network: bool,
     /// True if an author has named the tally of a quorum, which gets a line above the cards.
     pub(super) shows_tally: bool,
+    /// True if an author has hidden the cards of all clients but for their names.
+    pub(super) has_bare_clients: bool,
+    /// True if an author has hidden their requests and the replies.
+    pub(super) has_quiet_clients: bool,
     /// The width for the longest log with its values, if an author has named the pictures.
     pub(super) log: f64,
     /// For each node with pinned parts, a card with the largest of them.
@@ -108,6 +112,12 @@ impl Needs {
         needs.changes_network = script.any(|it| matches!(it.action, Action::Network(_)));
         needs.is_steady = needs.insists || until.is_some();
         needs.shows_tally = staging.shown().any(|thing| thing.part == Part::Quorum);
+        let hidden = |node, part| staging.hides(Some(node), part);
+        needs.has_bare_clients =
+            names.clients > 0 && names.clients().all(|client| hidden(client, Part::Whole));
+        needs.has_quiet_clients =
+            names.clients().all(|it| hidden(it, Part::Messages(Some("Request"))))
+                && names.servers().all(|it| hidden(it, Part::Messages(Some("Reply"))));
         // The size of a part's card follows from its name.
         if !session.board().stacks.is_empty() {
             needs.note_pictures(session, staging);

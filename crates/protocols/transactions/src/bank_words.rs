@@ -19,18 +19,21 @@ pub fn server_name(server: NodeId, servers: u32) -> Option<String> {
     names.get(server.index().checked_sub(1)?).map(|name| name.to_string())
 }
 
-/// The accounts on a server's card: those of its latest operation, and the books of a shop.
+/// The accounts on a server's card: those of its latest operation, and the books of a shop, or
+/// else all that it has.
 pub fn featured(server: NodeId, servers: u32, latest: Option<&BankOp>) -> Vec<Account> {
     let is_here = |account: &Account| home(*account, servers) == server;
     let touched = latest.into_iter().flat_map(BankOp::changes).map(|(account, _)| account);
     let mut accounts: Vec<Account> = touched.filter(is_here).collect();
-    let is_idle = accounts.is_empty();
 
     let books = Account::all().filter(|account| !is_person(*account) && servers >= SHOP_SERVERS);
-    for account in books.chain(Account::people().filter(|_| is_idle)).filter(is_here) {
+    for account in books.filter(is_here) {
         if !accounts.contains(&account) {
             accounts.push(account);
         }
+    }
+    if accounts.is_empty() {
+        accounts.extend(Account::people().filter(is_here));
     }
     accounts
 }

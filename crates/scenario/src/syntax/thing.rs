@@ -172,8 +172,11 @@ impl<'a> Things<'a> {
     /// Reads a word after `show` or `hide`, or the title of a picture.
     pub fn order(&self, shown: bool, word: &str, is_title: bool) -> Result<Thing, String> {
         let thing = if is_title { self.picture(word) } else { self.read(word, "") }?;
+        let is_client = |node: NodeId| self.scenario.names().is_client(node);
         match thing.part {
-            Part::Whole if !shown => Err("a node cannot be hidden, only parts of its card".into()),
+            Part::Whole if !shown && !thing.node.is_some_and(is_client) => {
+                Err("a node cannot be hidden, only parts of its card".into())
+            }
             _ => Ok(thing),
         }
     }

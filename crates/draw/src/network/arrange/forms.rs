@@ -299,7 +299,9 @@ impl Job<'_> {
                 Arrangement::Tiers(tiers) if tiers.iter().any(in_one) => CLEARANCE.1,
                 _ => 0.0,
             },
+            _ if needs.has_quiet_clients => CLEARANCE.2,
             _ if needs.client == 0.0 => CLEARANCE.1 * 0.7,
+            _ if needs.insists => CLEARANCE.1 * 0.4,
             _ => CLEARANCE.1 * 0.2,
         }
     }

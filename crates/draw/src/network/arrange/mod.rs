@@ -18,6 +18,8 @@ const FULL: (f64, f64) = (136.0, 220.0);
 const SMALL: [f64; 4] = [172.0, 146.0, 116.0, 96.0];
 /// The width of a card that has only a name.
 const TAG: f64 = 66.0;
+/// The same for a client whose card an author has hidden.
+const BARE: f64 = 84.0;
 /// The least and the greatest width of a client's card, if servers are as wide.
 const CLIENT: (f64, f64) = (112.0, 156.0);
 
@@ -81,7 +83,10 @@ pub fn arrange(
     // A pinned client may need a wider card than its servers have.
     let wide = sizes(needs).into_iter().filter(|_| needs.insists && cluster.names.clients > 0);
     let wide = wide.map(|(worth, size)| (worth - CLIENT_WORTH, [size, CardSize::new(CLIENT.1, 1)]));
-    for (worth, sizes) in full.chain(small).chain(wide) {
+    for (worth, mut sizes) in full.chain(small).chain(wide) {
+        if needs.has_bare_clients {
+            sizes[1] = CardSize::new(BARE, 0);
+        }
         // The shape that a reader has chosen comes before what an engine has pinned.
         let pins = if strict && !needs.insists { 0.0 } else { fit_worth(cluster, sizes) };
         let worth = match needs.insists {

@@ -108,6 +108,8 @@ pub struct Pill<'a> {
     words: Option<(Vec<String>, Area)>,
     /// True if it has nothing to say, and stays in the background.
     recedes: bool,
+    /// True if an author shows it, but another pill says its words.
+    is_unsaid: bool,
     /// The value that it carries. Its two rows are then the words before and after that value.
     token: Option<Chip>,
     /// True in an animation, where its token may cover a picture for a moment.
@@ -133,6 +135,7 @@ impl<'a> Pill<'a> {
             part,
             words: None,
             recedes: false,
+            is_unsaid: false,
             token,
             is_passing: now != scene.now as f64,
         }
@@ -148,6 +151,7 @@ impl<'a> Pill<'a> {
             part,
             words: None,
             recedes: false,
+            is_unsaid: false,
             token: None,
             is_passing: false,
         }
@@ -287,6 +291,11 @@ impl<'a> Pill<'a> {
             trail.children.extend(leash.map(|leash| leash.stroke(colour, 1.0)));
             trail.push(self.look.dot(self.at(), reach));
         }
+        if self.is_unsaid {
+            // The square has no paint. It is what a mark on the message lights.
+            let square = Element::area(Area::around(self.at(), reach, reach));
+            trail.push(square.of_message(self.flight.kind, self.flight.name.from));
+        }
         trail
     }
 
@@ -345,7 +354,10 @@ pub fn place<'a>(
 /// elsewhere, and goes far only for words that no pill has.
 fn say_directed(pills: &mut [Pill<'_>], words: &[&str], scene: &Scene, space: &mut Space) {
     let mut order = Vec::from_iter(0..pills.len());
-    order.sort_short_by_key(|nth| words.iter().filter(|it| **it == words[*nth]).count());
+    order.sort_short_by_key(|&nth| {
+        let is_in_vain = scene.node(pills[nth].flight.to).is_some_and(|node| !node.up);
+        (words.iter().filter(|it| **it == words[nth]).count(), is_in_vain)
+    });
     let is_crowd = words.iter().filter(|it| !it.is_empty()).count() > FEW;
     // No pill may cover another message.
     let spot = |pill: &Pill<'_>| Area::around(pill.at(), ARROWHEAD, ARROWHEAD);
@@ -378,6 +390,9 @@ fn say_directed(pills: &mut [Pill<'_>], words: &[&str], scene: &Scene, space: &m
             }
         }
     }
+    for (pill, words) in pills.iter_mut().zip(words) {
+        pill.is_unsaid = !pill.has_words() && !words.is_empty();
+    }
 }
 
 /// The pills from back to front: no line or dot covers any words.
@@ -386,7 +401,7 @@ pub fn elements(pills: &[Pill<'_>], places: &Places) -> Vec<Element> {
     trails.chain(pills.iter().filter_map(Pill::element)).collect()
 }
 
-/// The losses worth showing: the latest on each way, and only a few.
+/// The losses worth showing: the latest on each way that no later message has taken, and only a few.
 pub fn losses(scene: &Scene) -> Vec<&Loss> {
     let ends = |loss: &Loss| (loss.flight.name.from, loss.flight.to);
     let mut latest: Vec<&Loss> = Vec::new();
@@ -395,6 +410,11 @@ pub fn losses(scene: &Scene) -> Vec<&Loss> {
             latest.push(loss);
         }
     }
+    latest.retain(|loss| {
+        let is_later =
+            |it: &Flight| (it.name.from, it.to) == ends(loss) && it.sent_at > loss.lost_at;
+        !scene.flights.iter().take(WORDED_MAX).any(is_later)
+    });
     latest
 }
 

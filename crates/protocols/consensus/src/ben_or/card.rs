@@ -39,7 +39,9 @@ pub(super) fn process(protocol: &BenOr, process: &Process) -> Card {
         (Some((_, Conclusion::FallBack(_), _)), _) => format!("falls back to {estimate}"),
         (Some((_, Conclusion::Toss, _)), _) => format!("its coin says {estimate}"),
     };
-    card.text(format!("heard {}", signs(hand.votes())), Tone::Neutral)
+    let has_reports = consequence.starts_with("so it proposes");
+    let what = if has_reports { "reports" } else { "proposals" };
+    card.text(format!("{what}: {}", signs(hand.votes())), Tone::Neutral)
         .about("outcome")
         .text(consequence, Tone::Neutral)
 }

@@ -54,7 +54,10 @@ fn third(arbiter: Arbiter, config: &Config, names: NodeNames) -> Card {
         Arbiter::Stonith => card(Icon::Hub, "").text("can turn either off", Tone::Neutral),
         Arbiter::Witness => {
             let vote = Chip::new(format!("votes for {}", names.name(config.active)), Tone::Neutral);
-            let needs = if config.alone { "it may write alone" } else { "writes need both" };
+            let needs = match config.alone {
+                true => format!("{} may write alone", names.name(config.active)),
+                false => "writes need 2 copies".to_string(),
+            };
             card(Icon::Watcher, "").value(vote).about("mode").text(needs, Tone::Neutral)
         }
     }

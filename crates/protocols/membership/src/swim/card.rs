@@ -56,7 +56,7 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, Swim>) -> Card {
     }
 }
 
-/// A probe or an answer names the first claim that travels with it.
+/// A probe or an answer names the first claim that travels with it, with its incarnation unless that is 0.
 pub(super) fn words(msg: &Msg, names: NodeNames) -> String {
     let (what, plain, claims) = match msg {
         Msg::Ping(_, claims) => ("probe", "are you there?", claims),
@@ -64,7 +64,10 @@ pub(super) fn words(msg: &Msg, names: NodeNames) -> String {
         Msg::PingReq(_, target, _) => return format!("probe {} for me", names.name(*target)),
     };
     match claims.first() {
-        Some(claim) => format!("{what} + {} {}", names.name(claim.about), claim.status.word()),
+        Some(claim) => {
+            let said = format!("{what} + {} {}", names.name(claim.about), claim.status.word());
+            if claim.incarnation == 0 { said } else { format!("{said} ({})", claim.incarnation) }
+        }
         None => plain.to_string(),
     }
 }

@@ -79,7 +79,7 @@ fn with_insides(card: Card, document: &Document) -> Card {
     let makers = document.tags.values.iter().map(|((device, _), _)| format!("n{}", device.0 + 1));
     let makers: Vec<String> = makers.collect();
     let additions = match makers.is_empty() {
-        true => "no addition left".to_string(),
+        true => "no additions".to_string(),
         false => format!("added by {}", makers.join(", ")),
     };
     card.on_request(

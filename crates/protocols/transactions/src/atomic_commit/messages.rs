@@ -85,7 +85,7 @@ pub fn words(msg: &Msg) -> String {
         Msg::Report(_, Knowledge::PreCommitted) => "I pre-committed".into(),
         Msg::Phase1a(_, ballot) => format!("promise? ballot {ballot}"),
         Msg::Phase1b(_, _, None) => "I promise".into(),
-        Msg::Phase1b(_, _, Some((_, commit))) => format!("I promise, had {}", verb(*commit)),
+        Msg::Phase1b(_, _, Some((_, commit))) => format!("promised; I accepted {}", verb(*commit)),
         Msg::Phase2a(_, _, commit) => format!("accept {}?", verb(*commit)),
         Msg::Phase2b(..) => "accepted".into(),
     }
