@@ -20,6 +20,14 @@ export async function nextStep(lesson) {
   await lesson.locator('#lesson-next').click();
 }
 
+/** Gives some answer to a generated problem. */
+export async function fillIn(lesson, press = CLICK) {
+  const first = lesson.locator('.blank :is(.choice, select)').first();
+  if (await lesson.locator('.blank select').count() > 0) await first.selectOption('1');
+  else await press(first);
+  if (await lesson.locator('#lesson-check').count() > 0) await press(lesson.locator('#lesson-check'));
+}
+
 /** Checks that a page needs no scrolling, with text of at least 12 px and targets of 44 px. */
 export const fitsPhone = (page, title) => eventually(async () => {
   const faults = await page.evaluate(() => {

@@ -1,6 +1,6 @@
 // A step that is told in beats, an exercise on the stage, and rounds of generated problems.
 
-import { fitsPhone, hearOut } from './beats.mjs';
+import { fillIn, fitsPhone, hearOut } from './beats.mjs';
 import { setFrameMs } from './clock.mjs';
 import { output, program } from './command_line.mjs';
 import { assert, eventually, journey, ready, test } from './support.mjs';
@@ -142,7 +142,7 @@ test('a finger that just misses a small node still picks it', PHONE, async ({ op
 });
 
 test('a reloaded lesson keeps its picture in view, and its paper has every step', PHONE, async ({ open, page }) => {
-  await open({ path: 'lessons/which-entries-are-safe/', query: 'step=3' });
+  await open({ path: 'lessons/which-entries-are-safe/', query: 'step=3', hash: '' });
   await page.reload();
   await ready(page);
   await page.locator('.beat').waitFor();
@@ -158,7 +158,7 @@ for (const subject of ['raft', 'paxos', 'clocks', 'hashing', 'mvcc']) {
     await page.locator('.lesson[data-engines] .blank').waitFor();
     for (let left = await page.locator('.lesson-steps li').count(); left > 0; left -= 1) {
       await fitsPhone(page, `${subject}, ${left} left`);
-      await page.locator('.blank .choice, #lesson-check').last().tap();
+      await fillIn(page, (target) => target.tap());
       await page.locator('#lesson-result strong').waitFor();
       await fitsPhone(page, `${subject}, ${left} left`);
       await page.locator('.lesson-nav .primary').tap();

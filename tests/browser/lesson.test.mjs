@@ -2,7 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { fitsPhone, hearOut, nextStep } from './beats.mjs';
+import { fillIn, fitsPhone, hearOut, nextStep } from './beats.mjs';
 import { setFrameMs, waitForFrames } from './clock.mjs';
 import { write } from './code.mjs';
 import { assert, dist, eventually, journey, ready, test } from './support.mjs';
@@ -59,7 +59,7 @@ const isInSight = (page, selector) => eventually(async () => {
 /** Takes the first answer on the screen, and returns whether it was right. */
 async function predict(page, press, isGenerated) {
   if (isGenerated) {
-    await press(page.locator('.blank .choice, #lesson-check').last());
+    await fillIn(page, press);
     return /^Correct/.test(await page.locator('#lesson-result strong').innerText());
   }
   const first = page.locator('.predict .choice').first();

@@ -44,7 +44,7 @@ pub fn texts(drawing: &Drawing) -> Vec<String> {
 }
 
 /// The elements of a class.
-fn of_class<'a>(elements: &'a [Element], class: &str) -> Vec<&'a Element> {
+pub fn of_class<'a>(elements: &'a [Element], class: &str) -> Vec<&'a Element> {
     let own = |element: &'a Element| match element.class == class {
         true => vec![element],
         false => of_class(&element.children, class),
@@ -223,7 +223,7 @@ fn the_review_finds_each_way_in_which_a_picture_fails_its_text() {
 }
 
 /// The stage of a scenario on a phone.
-fn drawn(lines: &str, at_ms: u64) -> Drawing {
+pub fn drawn(lines: &str, at_ms: u64) -> Drawing {
     let scenario = parse_full(&format!("interleave 1\n{lines}\nuntil 9s\n")).expect(lines);
     let mut run = scenario.start(Watch::ALL).expect("a run");
     let lanes = stage::lanes(&scenario, &*run);
@@ -233,7 +233,7 @@ fn drawn(lines: &str, at_ms: u64) -> Drawing {
     still.stage(&mut *run, PHONE)
 }
 
-fn count(drawing: &Drawing, words: &str) -> usize {
+pub fn count(drawing: &Drawing, words: &str) -> usize {
     texts(drawing).iter().filter(|text| text.contains(words)).count()
 }
 

@@ -20,6 +20,7 @@ mod course;
 mod design_engine;
 mod design_edits;
 mod diagram;
+mod directed;
 mod evidence;
 mod exercises;
 mod expected;

@@ -32,6 +32,7 @@ use crate::draw::{Area, Element, Point, fixed, groups, stage};
 use crate::player::choices::STACKS;
 use crate::player::command::Highlight;
 use crate::player::describe;
+use crate::player::menu::has_taps;
 use crate::player::scene::Selection;
 use crate::player::shell::Shell;
 use crate::player::stage::{StageState, Tool};
@@ -227,7 +228,7 @@ fn network(store: &Store, props: &StageProps, tool: &Tool, active: bool) -> Html
             <g key={u32::from(shell.fitting.size.0 > 0.0)}>
                 for id in layout.drawn() {
                     <NodeFigure key={id.0} node={Looks(Node::new(scene, id, layout, logs.as_ref()))} {active}
-                        selected={selected == Some(id)} tab={stop == id} has_moves={crate::player::menu::has_taps(scene, id)}
+                        selected={selected == Some(id)} tab={stop == id} has_moves={has_taps(view, id)}
                         staging={view.staging.clone()}
                         changed_at={event.filter(|event| event.node.and_then(|it| layout.shown(it)) == Some(id)).map(|it| it.step)} />
                 }
