@@ -33,7 +33,9 @@ fn hidden_clients_keep_their_names_and_leave_their_room_to_the_servers() {
 fn a_card_without_lines_has_its_timer_beside_its_name() {
     let picture = drawn("raft nodes=5 clients=0\nshow role timer\nhide log", 20);
     let frames = of_class(&picture.elements, "shape");
-    assert!(frames.iter().all(|it| matches!(it.shape, Shape::Rect { height, .. } if height < 50.0)));
+    assert!(
+        frames.iter().all(|it| matches!(it.shape, Shape::Rect { height, .. } if height < 50.0))
+    );
     assert_eq!((frames.len(), count(&picture, " ms")), (5, 5));
 }
 

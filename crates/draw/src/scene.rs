@@ -384,9 +384,11 @@ pub(super) fn slowed(mut card: Card, by: Slowdown) -> Card {
 /// What a message in flight says, with names in place of ids.
 pub fn words(session: &dyn Session, flight: &Flight, cast: &Cast) -> String {
     let words = session.message_words(flight.name).unwrap_or_default();
+    let added = words.rfind(", key ").or(words.rfind(", token ")).unwrap_or(words.len());
+    let (own, added) = words.split_at(added);
     match flight.kind {
-        "Request" if session.names().is_client(flight.name.from) => client::request(&words),
-        "Reply" if session.names().is_client(flight.to) => cast.retell(&client::reply(&words)),
+        "Request" if session.names().is_client(flight.name.from) => client::request(own) + added,
+        "Reply" if session.names().is_client(flight.to) => cast.retell(&client::reply(own)) + added,
         _ => cast.retell(&words),
     }
 }

@@ -9,7 +9,7 @@ use super::way::{arrowhead, beside, point_on};
 use super::{island, partition, quorum, rows};
 use crate::faults::Trouble;
 use crate::scene::Scene;
-use crate::{Element, Point, text};
+use crate::{Area, Element, Point, text};
 use interleave_sim::info::LogWords;
 
 /// Of many links with the same fault, only this many say it in words.
@@ -90,7 +90,8 @@ impl Annotations {
 
     fn faulty_links(&mut self, scene: &Scene, layout: &Layout) {
         let mut said: Vec<Trouble> = Vec::new();
-        for link in Link::all(scene, layout).iter().filter(|link| !link.apart) {
+        let links = Link::all(scene, layout);
+        for link in links.iter().filter(|link| !link.apart) {
             let Some(trouble) = link.trouble else { continue };
             self.under.extend(slow_direction(scene, link));
             if said.iter().filter(|other| **other == trouble).count() >= LABELLED {
@@ -105,7 +106,21 @@ impl Annotations {
                 point_on(&line, 0.5).moved(normal.x * across, normal.y * LABEL_HEIGHT * 1.4)
             });
             let centre = layout.area.middle();
-            let at = if one.distance(centre) > other.distance(centre) { one } else { other };
+            let [outer, inner] = match one.distance(centre) > other.distance(centre) {
+                true => [one, other],
+                false => [other, one],
+            };
+            // On the link of a client, they would seem to be about that one.
+            let is_on_client = |at: Point| {
+                let area = Area::around(at, text::width(&words, LABEL_SIZE, false), LABEL_HEIGHT);
+                let others = links.iter().filter(|it| it.evident && *it != link);
+                let mut lines = others.filter(|it| scene.names.is_client(it.b));
+                lines.any(|it| {
+                    let line = layout.line(it.a, it.b);
+                    (1..16).any(|nth| area.contains(point_on(&line, f64::from(nth) / 16.0)))
+                })
+            };
+            let at = if is_on_client(outer) && !is_on_client(inner) { inner } else { outer };
             let words = self.space.label(&words, false, at, (70.0, 50.0));
             self.over.extend(words.map(|words| words.fill(super::link::colour(trouble))));
         }

@@ -163,7 +163,7 @@ interleave_sim::notes! {
         Recorded = "recorded" {
             importance: Turn,
             text: "${0} for snapshot {1}",
-            plain: "{node} records a balance of ${0}, and sends a marker for snapshot {1} on every \
+            plain: "{node} records ${0}, and sends a marker for snapshot {1} on every \
                     channel.",
         },
         /// A transfer has crossed the cut, and is recorded as part of its channel.

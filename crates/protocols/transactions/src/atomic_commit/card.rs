@@ -108,7 +108,13 @@ pub fn participant(state: &State, servers: &All<'_>) -> Card {
         (Some(joined), _) if joined.poll.is_some() || !state.proposals.is_empty() => {
             ("takes over", Tone::Leading)
         }
-        (Some(joined), _) => stage(joined.stage),
+        (Some(joined), _) => {
+            match state.live.acceptors.get(joined.task.id).and_then(|it| it.accepted) {
+                Some((_, true)) => ("has “commit”", Tone::Trying),
+                Some((_, false)) => ("has “abort”", Tone::Trying),
+                None => stage(joined.stage),
+            }
+        }
         (None, Some(outcome)) if is_disputed(outcome.task.id, servers) => {
             (ended(outcome.commit), Tone::Violated)
         }
