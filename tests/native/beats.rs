@@ -87,18 +87,21 @@ fn the_review_names_the_line_of_each_fault() {
 
 #[test]
 fn the_review_finds_taps_on_a_crowd_and_goals_that_hold_during_the_beats() {
-    let review = |nodes: u32, goal: &str| {
+    let review = |system: &str, goal: &str| {
         let text = format!(
-            "{}```scenario\ninterleave 1\nraft nodes={nodes} clients=0\n```\n## One\n```stage\n\
-             beat: The servers elect a leader.\nplay to: 0.9s\n```\n```exercise\ngoal: Do it.\n\
+            "{}```scenario\ninterleave 1\n{system}\n```\n## One\n```stage\n\
+             beat: Time passes.\nplay to: 0.9s\n```\n```exercise\ngoal: Do it.\n\
              done when: {goal}\ntap: n1 | Crash it | crash it\nmoves: Crash n1\nhint: Tap.\n```\n",
             LESSON.split("```scenario").next().expect("a head")
         );
         String::from_iter(own::reading(&text).lesson.review().into_iter().map(|it| it.message))
     };
-    assert!(!review(5, "n1 down").contains("too near another node"));
-    assert!(review(60, "n1 down").contains("`n1` is not drawn, or too near another node"));
-    assert!(review(3, "count leader = 0").contains("the goal holds at 0s"));
+    assert!(!review("gossip nodes=5", "n1 down").contains("too near another node"));
+    assert!(
+        review("gossip nodes=60", "n1 down")
+            .contains("`n1` is not drawn, or too near another node")
+    );
+    assert!(review("raft", "count leader = 0").contains("the goal holds at 0s"));
 }
 
 #[test]

@@ -58,3 +58,13 @@ fn a_cross_goes_when_a_later_message_takes_its_link() {
     let crosses = |at_ms| of_class(&drawn(&lines, at_ms).elements, "lost").len();
     assert_eq!([54, 60].map(crosses), [1, 0]);
 }
+
+#[test]
+fn a_kind_of_message_is_hidden_even_if_a_field_has_its_name() {
+    let lines = "broadcast nodes=3\nnetwork delay=50ms\nshow delivered\nat 0.1s n1 broadcast tea";
+    let said = |line: &str| count(&drawn(&format!("{lines}\n{line}"), 120), "says");
+    assert_eq!(
+        ["", "hide Broadcast", "hide n1.Broadcast", "hide n2.Broadcast"].map(said),
+        [2, 0, 0, 2]
+    );
+}

@@ -103,8 +103,13 @@ impl Part {
 impl Thing {
     /// Returns true if it includes a part of a node, or of the stage.
     pub(crate) fn covers(&self, node: Option<NodeId>, part: Part) -> bool {
-        let is_any_message = matches!((self.part, part), (Part::Messages(None), Part::Messages(_)));
-        (self.part == part || is_any_message) && (self.node.is_none() || self.node == node)
+        let is_meant = match (self.part, part) {
+            (Part::Messages(None), Part::Messages(_)) => true,
+            // Capitals are not kept in a direction, so `Vote` cannot be told from the field `vote`.
+            (Part::Field(name), Part::Messages(Some(kind))) => name.eq_ignore_ascii_case(kind),
+            (own, other) => own == other,
+        };
+        is_meant && (self.node.is_none() || self.node == node)
     }
 }
 

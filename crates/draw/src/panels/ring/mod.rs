@@ -184,9 +184,12 @@ fn explain_moves(keys: &[&RingPlace], notes: &mut Notes) {
         false => count(number, "key", "keys"),
     };
     // Thousands of keys are bars, which are dark where keys have moved.
-    let mark = || match keys.len() > DOTS_MAX {
-        true => Element::rect(Point::new(3.0, -5.0), 6.0, 10.0).fill(Colour::Ink),
-        false => sample(Colour::Paper).stroke(Colour::Ink, 1.5),
+    let mark = || match keys.len() {
+        count if count > DOTS_MAX => {
+            Element::rect(Point::new(3.0, -5.0), 6.0, 10.0).fill(Colour::Ink)
+        }
+        count if count > numbered::BOXED_MAX => sample(Colour::Paper).stroke(Colour::Ink, 1.5),
+        _ => Element::rect(Point::new(0.0, -4.5), 12.0, 9.0).corner(2.5).stroke(Colour::Ink, 2.0),
     };
     if moving > 0 {
         notes.explain(mark().dashed(2.0, 2.0), format!("{} on the move", some(moving)));

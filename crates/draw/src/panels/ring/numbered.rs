@@ -14,7 +14,7 @@ use interleave_model::view::{RingPlace, Spot};
 /// The radius of a token or a key that has no room for its name.
 const DOT: f64 = 5.0;
 /// The most keys that may get boxes.
-const BOXED_MAX: usize = 24;
+pub(super) const BOXED_MAX: usize = 24;
 /// The most tokens that may get discs.
 const DISCS_MAX: usize = 24;
 
