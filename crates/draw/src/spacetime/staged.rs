@@ -1,10 +1,10 @@
-//! A trace without the clocks and messages that an author has hidden.
+//! A trace without the clocks, messages and violations that an author has hidden.
 
 use interleave_diagram::trace::{Entry, Host, InFlight, Reading, Trace};
 use interleave_model::types::NodeId;
 use interleave_scenario::staging::Staging;
 use interleave_scenario::thing::Part;
-use interleave_sim::info::Info;
+use interleave_sim::info::{Info, MarkKind};
 use interleave_sim::status::Condition;
 
 /// The trace of a run of a protocol, under an author's directions.
@@ -19,6 +19,10 @@ impl Staged<'_> {
     /// Returns true if a host's messages of a kind are hidden, or all of them.
     fn hides(&self, from: u32, kind: Option<&'static str>) -> bool {
         self.staging.hides(Some(NodeId(from)), Part::Messages(kind))
+    }
+
+    fn hides_mark(&self, mark: MarkKind) -> bool {
+        mark == MarkKind::Violation && self.staging.hides(None, Part::Violation)
     }
 }
 
@@ -50,6 +54,7 @@ impl Trace for Staged<'_> {
     fn entry(&mut self, number: u64) -> Option<Entry> {
         let mut entry = self.trace.entry(number)?;
         entry.messages.retain(|it| !self.hides(it.from, Some(it.kind)));
+        entry.mark.take_if(|mark| self.hides_mark(*mark));
         Some(entry)
     }
 
@@ -58,7 +63,13 @@ impl Trace for Staged<'_> {
     }
 
     fn captions(&mut self, number: u64) -> Vec<String> {
-        self.trace.captions(number)
+        let mut captions = self.trace.captions(number);
+        let mark = self.trace.entry(number).and_then(|entry| entry.mark);
+        // The first caption of a violation says what is broken.
+        if mark.is_some_and(|mark| self.hides_mark(mark)) && !captions.is_empty() {
+            captions.remove(0);
+        }
+        captions
     }
 
     fn says(&mut self, number: u64) -> String {
