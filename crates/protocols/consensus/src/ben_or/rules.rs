@@ -35,7 +35,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "If f + 1 proposals have the same value, decide that value and tell all processes.",
+                "If f + 1 proposals have the same value, decide on that value and tell all \
+                 processes.",
                 &[Note::Decided.id()],
             )
             .flaws(&[Flaw::DecideOnOne.id()]),
@@ -61,7 +62,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         ],
         rules: &[
             Rule::noted(
-                "Choose the delivery order that postpones a decision longest.",
+                "Choose the delivery order that postpones a decision for as long as possible.",
                 &[Note::Stalls.id(), Note::Delays.id(), Note::Passed.id()],
             ),
             Rule::sends("Deliver every message to every process, in that order.", "Delivery"),

@@ -15,8 +15,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::BecameCandidate.id()],
             ),
             Rule::sends(
-                "Before you propose anything, send a Prepare that covers all slots that may still \
-                 be open.",
+                "Before you propose anything, send one Prepare for all slots that may still be \
+                 open.",
                 "Prepare",
             )
             .flaws(&[Flaw::SkipPhase1.id()]),
@@ -42,7 +42,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Promise")],
         rules: &[
             Rule::noted(
-                "Ignore it if phase 1 of its ballot is over.",
+                "Ignore the Promise if phase 1 of that ballot is over.",
                 &[Note::StaleReplyIgnored.id(), Note::LatePromiseIgnored.id()],
             ),
             Rule::noted(
@@ -56,7 +56,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::AcceptedValueIgnored.id()]),
             Rule::noted(
-                "Fill any empty slots before those commands with no-ops.",
+                "Put a no-op into each empty slot that comes before a reported command.",
                 &[Note::GapFilled.id()],
             ),
         ],
@@ -116,10 +116,7 @@ pub(super) const RULES: &[RuleGroup] = &[
                 "Propose any requests that were waiting for a slot.",
                 &[Note::RequestProposed.id()],
             ),
-            Rule::sends(
-                "Tell the other servers up to which slot the commands are chosen.",
-                "Heartbeat",
-            ),
+            Rule::sends("Tell the other servers how much of the log is chosen.", "Heartbeat"),
         ],
     },
     RuleGroup {
@@ -128,12 +125,13 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Timer(Timer::Heartbeat.id())],
         rules: &[
             Rule::noted(
-                "Resend the Accept for an open slot to the servers that have not accepted it.",
+                "For each open slot, resend the Accept to the servers that have not yet accepted \
+                 the command.",
                 &[Note::AcceptRepeated.id()],
             ),
             Rule::sends(
-                "Tell the other servers that you are the leader, and up to which slot the commands \
-                 are chosen.",
+                "Tell the other servers that you are the leader, and how much of the log is \
+                 chosen.",
                 "Heartbeat",
             ),
         ],
@@ -145,8 +143,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::unless("Restart the election timer.", &[Note::Refused.id()]),
             Rule::noted(
-                "Learn which of the commands that you accepted in the leader's ballot are now \
-                 chosen.",
+                "Look at the commands that you accepted in the leader's ballot, and learn which of \
+                 them are now chosen.",
                 &[Note::ChosenLearned.id()],
             ),
             Rule::noted(

@@ -61,11 +61,12 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Promise")],
         rules: &[
             Rule::noted(
-                "Ignore it if phase 1 of its ballot is over.",
+                "Ignore the Promise if phase 1 of that ballot is over.",
                 &[Note::LateAnswerIgnored.id()],
             ),
             Rule::unless(
-                "Count it. Continue only once a quorum, by default a majority, has promised.",
+                "Count the Promise. Continue only once a quorum, by default a majority, has \
+                 promised.",
                 &[Note::LateAnswerIgnored.id()],
             )
             .flaws(&[Flaw::QuorumTooSmall.id()]),
@@ -75,7 +76,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::AcceptedValueIgnored.id(), Flaw::AnyValueAdopted.id()]),
             Rule::noted(
-                "If they report no value, use your client's value.",
+                "If the promises report no value, use your client's value.",
                 &[Note::ValueFree.id()],
             ),
             Rule::noted(
@@ -123,7 +124,7 @@ pub(super) const RULES: &[RuleGroup] = &[
                  chosen.",
                 &[Note::Learned.id()],
             ),
-            Rule::sends("Tell your waiting clients the chosen value.", "Reply"),
+            Rule::sends("Send the chosen value to the clients that are waiting for it.", "Reply"),
         ],
     },
     RuleGroup {

@@ -28,12 +28,12 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Submit")],
         rules: &[
             Rule::noted(
-                "As the primary, assign it the next sequence number and send a PrePrepare to the \
-                 backups.",
+                "As the primary, give the request the next sequence number and send a PrePrepare \
+                 to the backups.",
                 &[Note::RequestNumbered.id()],
             ),
             Rule::noted(
-                "As a backup, forward it to the primary, and start the view timer.",
+                "As a backup, forward the request to the primary, and start the view timer.",
                 &[Note::RequestForwarded.id()],
             ),
         ],
@@ -59,7 +59,8 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::QuorumTooSmall.id()]),
             Rule::noted(
-                "After 2f + 1 Commits, execute the request in sequence order, and reply.",
+                "After receiving 2f + 1 Commits, execute the request and reply. Execute requests \
+                 in the order of their sequence numbers.",
                 &[Note::Executed.id()],
             )
             .flaws(&[Flaw::CommitSkipped.id()]),
@@ -84,8 +85,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::ViewChangeJoined.id()],
             ),
             Rule::noted(
-                "If 2f + 1 replicas ask for a view in which you are the primary, start it with a \
-                 NewView.",
+                "If 2f + 1 replicas ask for a view in which you are the primary, start that view \
+                 by sending a NewView.",
                 &[Note::ViewAnnounced.id()],
             ),
             Rule::noted(

@@ -82,7 +82,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::QuorumTooSmall.id()]),
             Rule::noted(
-                "As the new leader, append a no-op. Committing it also commits all earlier \
+                "As the new leader, append a no-op. Committing the no-op also commits all earlier \
                  entries.",
                 &[Note::NoOpAppended.id()],
             ),
@@ -123,8 +123,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "§5.2, §5.3",
         on: &[Trigger::Timer(Timer::Heartbeat.id())],
         rules: &[Rule::sends(
-            "Send each follower an AppendEntries with the entries that it is missing, or an empty \
-             one as a heartbeat.",
+            "Send each follower an AppendEntries with the entries that the follower is missing. If \
+             it is missing none, send an empty AppendEntries as a heartbeat.",
             "AppendEntries",
         )],
     },
@@ -139,14 +139,14 @@ pub(super) const RULES: &[RuleGroup] = &[
             ),
             Rule::unless("Restart the election timer.", &[Note::StaleRequestRefused.id()]),
             Rule::noted(
-                "Refuse unless your log has the entry just before the new ones, with a matching \
-                 term.",
+                "Check the entry just before the new ones. Refuse if your log does not have that \
+                 entry, or has it with a different term.",
                 &[Note::AppendRefused.id()],
             )
             .flaws(&[Flaw::PreviousTermIgnored.id()]),
             Rule::noted(
                 "If an existing entry conflicts with a new one (same index, different term), \
-                 delete it and all entries after it.",
+                 delete the existing entry and all entries after it.",
                 &[Note::LogConflictTruncated.id()],
             )
             .flaws(&[Flaw::NoTruncation.id()]),
@@ -155,13 +155,14 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::EntriesAppended.id()],
             ),
             Rule::noted(
-                "Advance commitIndex to the leader's, but only as far as the two logs are known to \
-                 match.",
+                "Advance your commitIndex to the leader's commitIndex, but only as far as the two \
+                 logs are known to match.",
                 &[Note::CommitLearned.id()],
             )
             .flaws(&[Flaw::CommitWithoutMinimum.id()]),
             Rule::noted(
-                "If you already have all of these entries, keep the entries that follow them.",
+                "If you already have all the entries in the message, keep the entries that follow \
+                 them.",
                 &[Note::EntriesKnown.id()],
             )
             .flaws(&[Flaw::LateAppendTruncates.id()]),
@@ -181,7 +182,7 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::BackedUp.id()],
             ),
             Rule::unless(
-                "Otherwise, record in matchIndex how far its log matches yours.",
+                "Otherwise, record in matchIndex how far the follower's log matches yours.",
                 &[
                     Note::StaleReplyIgnored.id(),
                     Note::StaleRefusalIgnored.id(),
@@ -205,7 +206,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "§5.3",
         on: &[Trigger::Any],
         rules: &[Rule::noted(
-            "Apply them in order. If you are the leader, answer the clients that sent them.",
+            "Apply the entries in order. If you are the leader, answer the clients that sent the \
+             requests.",
             &[Note::Applied.id()],
         )],
     },
@@ -230,7 +232,8 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::SnapshotWithoutSessions.id()]),
             Rule::sends(
-                "If a follower needs entries that you have deleted, send it InstallSnapshot.",
+                "If a follower needs entries that you have deleted, send it an InstallSnapshot \
+                 message.",
                 "InstallSnapshot",
             ),
             Rule::noted(
@@ -245,14 +248,14 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Refuse a change until both the previous change and an entry from your term are \
-                 committed.",
+                "Allow a change only when the previous change is committed and you have committed \
+                 an entry from your term.",
                 &[Note::CommandRefused.id()],
             )
             .flaws(&[Flaw::ChangeBeforeCommit.id()]),
             Rule::noted(
-                "Add or remove one voter at a time, or else require majorities of both the old and \
-                 the new voters.",
+                "Add or remove one voter at a time. Otherwise, require both a majority of the old \
+                 voters and a majority of the new voters.",
                 &[Note::ConfigurationAppended.id()],
             )
             .flaws(&[Flaw::DirectSwitch.id()]),
@@ -276,8 +279,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::PollStarted.id()],
             ),
             Rule::noted(
-                "Say yes only if you have not recently heard from a leader and the candidate's log \
-                 is up to date.",
+                "Say yes only if the candidate's log is up to date and you have not recently heard \
+                 from a leader.",
                 &[Note::PreVoteGranted.id(), Note::PreVoteRefused.id()],
             ),
             Rule::noted(
@@ -285,7 +288,7 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::CandidateIgnored.id()],
             ),
             Rule::noted(
-                "Step down if you have not heard from a majority for an election timeout \
+                "Step down if you have not heard from a majority within an election timeout \
                  (CheckQuorum).",
                 &[Note::QuorumLost.id()],
             ),
@@ -297,12 +300,12 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::sends(
-                "Stop accepting requests. Once the successor has your whole log, send it \
-                 TimeoutNow, so that it starts an election.",
+                "Stop accepting requests. Once the successor has your whole log, send it a \
+                 TimeoutNow message, which makes it start an election.",
                 "TimeoutNow",
             ),
             Rule::noted(
-                "Abandon the transfer after an election timeout.",
+                "Abandon the transfer if it takes longer than an election timeout.",
                 &[Note::TransferAborted.id()],
             ),
         ],

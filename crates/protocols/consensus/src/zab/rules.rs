@@ -27,8 +27,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Vote"), Trigger::Timer(Timer::Finalize.id())],
         rules: &[
             Rule::noted(
-                "Vote for the best server: compare current epochs first, then last zxids, then \
-                 server ids.",
+                "Vote for the best server: compare the servers' current epochs first, then their \
+                 last zxids, then their ids.",
                 &[Note::VoteChanged.id()],
             ),
             Rule::noted("If a majority votes for you, begin discovery.", &[Note::Elected.id()]),
@@ -50,13 +50,13 @@ pub(super) const RULES: &[RuleGroup] = &[
         ],
         rules: &[
             Rule::noted(
-                "When a majority has connected, send NewEpoch with an epoch later than any that \
-                 they have promised.",
+                "When a majority has connected, send NewEpoch. Its epoch must be later than any \
+                 epoch that those servers have promised.",
                 &[Note::EpochProposed.id()],
             ),
             Rule::noted(
-                "If the proposed epoch is later, store your promise on disk, and report your \
-                 history in AckEpoch.",
+                "If the proposed epoch is later than the last one that you promised, store your \
+                 promise on disk, and report your history in AckEpoch.",
                 &[Note::EpochPromised.id()],
             )
             .flaws(&[Flaw::EpochForgotten.id()]),
@@ -105,8 +105,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::RequestRedirected.id()],
             ),
             Rule::noted(
-                "Execute a new request on the state that results from all earlier proposals, and \
-                 propose the result.",
+                "Execute a new request as if all earlier proposals had been applied, and propose \
+                 the result.",
                 &[Note::RequestProposed.id()],
             ),
         ],

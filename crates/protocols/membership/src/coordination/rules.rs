@@ -31,8 +31,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::Leads.id()],
             ),
             Rule::sends(
-                "Otherwise watch the node just before yours (or, in the herd variant, the first \
-                 node).",
+                "Otherwise watch the node just before yours. In the herd variant, watch the first \
+                 node instead.",
                 "Exists",
             ),
         ],
@@ -103,13 +103,13 @@ pub(super) const RULES: &[RuleGroup] = &[
                 "Expired",
             ),
             Rule::sends("Give a new node the next sequence number.", "Created"),
-            Rule::sends("List the nodes on request.", "Nodes"),
+            Rule::sends("If a client asks for the list of nodes, send it.", "Nodes"),
             Rule::sends(
                 "Report whether a node exists, and record which client is watching it.",
                 "Found",
             ),
             Rule::noted(
-                "Delete a node on request, and notify the clients that are watching it.",
+                "Delete a node when asked to, and notify the clients that are watching that node.",
                 &[Note::Woken.id()],
             ),
         ],
@@ -119,9 +119,9 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: SESSIONS,
         on: &[Trigger::Timer(Timer::Session.id())],
         rules: &[
-            Rule::noted("End its session.", &[Note::SessionOver.id()]),
+            Rule::noted("End the client's session.", &[Note::SessionOver.id()]),
             Rule::noted(
-                "Delete its nodes, and notify the clients that are watching them.",
+                "Delete the client's nodes, and notify the clients that are watching them.",
                 &[Note::Woken.id()],
             )
             .flaws(&[Flaw::NodesStay.id()]),

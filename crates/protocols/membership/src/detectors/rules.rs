@@ -19,10 +19,10 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "Hayashibara et al. 2004",
         on: &[Trigger::Message("Heartbeat")],
         rules: &[
-            Rule::always("Read its arrival time from the monitor’s own clock.")
+            Rule::always("Read the heartbeat’s arrival time from the monitor’s own clock.")
                 .flaws(&[Flaw::SenderClock.id()]),
             Rule::noted(
-                "Ignore it if it is a duplicate, or if a newer heartbeat has already arrived.",
+                "Ignore the heartbeat if it is a duplicate, or if a newer one has already arrived.",
                 &[Note::OldHeartbeat.id()],
             )
             .flaws(&[Flaw::OldHeartbeatsCount.id()]),
@@ -43,8 +43,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "Hayashibara et al. 2004",
         on: &[Trigger::Timer(Timer::Silence.id()), Trigger::Message("Heartbeat")],
         rules: &[Rule::noted(
-            "Suspect it after a fixed timeout or, with φ accrual, when its silence is unusually \
-             long compared with the recorded intervals.",
+            "Suspect the server after a fixed timeout. With φ accrual, suspect it when its silence \
+             is unusually long compared with the recorded intervals.",
             &[Note::Suspected.id()],
         )],
     },

@@ -29,17 +29,18 @@ pub(super) const RULES: &[RuleGroup] = &[
         ],
     },
     RuleGroup {
-        when: "Bully: when an Election message arrives from a lower number",
+        when: "Bully: when an Election message arrives from a server with a lower number",
         source: BULLY,
         on: &[Trigger::Message("Election")],
         rules: &[
             Rule::sends("Answer it.", "Answer"),
             Rule::noted(
-                "Start your own election, unless you are already running one or are the leader.",
+                "Start your own election, unless you are the leader or your election has already \
+                 started.",
                 &[Note::Election.id()],
             )
             .flaws(&[Flaw::AnswerOnly.id()]),
-            Rule::sends("If you are the leader, announce that again.", "Alive"),
+            Rule::sends("If you are the leader, announce again that you are the leader.", "Alive"),
         ],
     },
     RuleGroup {
@@ -60,7 +61,8 @@ pub(super) const RULES: &[RuleGroup] = &[
             Rule::noted("Discard a number that is lower than yours.", &[Note::Stopped.id()])
                 .flaws(&[Flaw::SmallerPassedOn.id()]),
             Rule::noted(
-                "Send your own number instead, unless you are already taking part in the election.",
+                "Send your own number in place of the lower one, unless you are already taking \
+                 part in the election.",
                 &[Note::Election.id()],
             ),
             Rule::noted(
@@ -84,9 +86,15 @@ pub(super) const RULES: &[RuleGroup] = &[
             Trigger::Message("Alive"),
         ],
         rules: &[
-            Rule::noted("Follow it if its number is higher than yours.", &[Note::Follows.id()]),
-            Rule::noted("Object if its number is lower.", &[Note::Contested.id()])
-                .flaws(&[Flaw::LowerAccepted.id()]),
+            Rule::noted(
+                "Follow that server if its number is higher than yours.",
+                &[Note::Follows.id()],
+            ),
+            Rule::noted(
+                "Challenge the claim if that server’s number is lower than yours.",
+                &[Note::Contested.id()],
+            )
+            .flaws(&[Flaw::LowerAccepted.id()]),
         ],
     },
     RuleGroup {

@@ -15,10 +15,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         when: "Push: when a round begins",
         source: "Demers et al. 1987, section 1.3",
         on: &[Trigger::Timer(Timer::Round.id())],
-        rules: &[Rule::sends(
-            "Send all the news that you know, if any, to a random server.",
-            "Push",
-        )],
+        rules: &[Rule::sends("If you know any news, send all of it to a random server.", "Push")],
     },
     RuleGroup {
         when: "Pull: when a round begins",
@@ -61,12 +58,12 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "Demers et al. 1987, section 1.4",
         on: &[Trigger::Timer(Timer::Round.id())],
         rules: &[Rule::sends(
-            "Send the rumours that you are still spreading to a random server.",
+            "Pick a random server, and send it the rumours that you are still spreading.",
             "Rumour",
         )],
     },
     RuleGroup {
-        when: "Rumours: when a rumour or its answer arrives",
+        when: "Rumours: when a rumour or a reply arrives",
         source: "Demers et al. 1987, section 1.4",
         on: &[Trigger::Message("Rumour"), Trigger::Message("Feedback")],
         rules: &[

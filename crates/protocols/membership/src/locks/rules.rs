@@ -23,8 +23,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 "Read",
             ),
             Rule::sends(
-                "Write the new value, sending your token with it. A worker that checks its clock \
-                 gives up if its lease has expired.",
+                "Write the new value, together with your token. If you check your clock and find \
+                 that your lease has expired, give up.",
                 "Write",
             ),
             Rule::noted(
@@ -40,7 +40,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         rules: &[Rule::always("Repeat the request.")],
     },
     RuleGroup {
-        when: "When the lock is requested or released, or expires",
+        when: "When the lock is requested or released, or a lease expires",
         source: LEASES,
         on: &[
             Trigger::Message("Acquire"),
@@ -50,9 +50,13 @@ pub(super) const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::noted("If the lock is taken, put the worker in the queue.", &[Note::Queued.id()]),
             Rule::noted("Free the lock when its holder releases it.", &[Note::Freed.id()]),
-            Rule::noted("Take the lock back when its lease has expired.", &[Note::LeaseOver.id()]),
             Rule::noted(
-                "Grant a free lock to the next worker, as a lease with a higher token.",
+                "Take the lock back when the holder’s lease has expired.",
+                &[Note::LeaseOver.id()],
+            ),
+            Rule::noted(
+                "If the lock is free, grant it to the next worker as a lease. Use a higher token \
+                 than last time.",
                 &[Note::Granted.id()],
             ),
         ],
@@ -68,7 +72,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::TokensIgnored.id()]),
             Rule::noted(
-                "Remember a higher token, even if it arrives with a read.",
+                "Remember the highest token that you have seen, even if it arrived with a read.",
                 &[Note::TokenSeen.id()],
             )
             .flaws(&[Flaw::ReadsUnfenced.id()]),
@@ -87,7 +91,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::TokensRepeat.id()]),
             Rule::noted(
-                "Honour the lease stored on disk for its full duration.",
+                "If a lease is stored on disk, treat it as valid for its full duration.",
                 &[Note::LeaseResumed.id()],
             )
             .flaws(&[Flaw::LeaseForgotten.id()]),

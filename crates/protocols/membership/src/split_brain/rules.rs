@@ -31,8 +31,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 "Copied",
             ),
             Rule::noted(
-                "If you were outdated and the other server again needs you to finish writes, \
-                 become the standby.",
+                "If you were outdated, become the standby once the other server again waits for \
+                 you on each write.",
                 &[Note::BackInStep.id()],
             ),
         ],
@@ -43,13 +43,16 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Timer(Timer::Silence.id())],
         rules: &[
             Rule::noted(
-                "Do not decide on your own to continue alone. If there is no witness or power \
-                 switch, wait.",
+                "Never continue alone without permission. If there is no witness or power switch, \
+                 wait.",
                 &[Note::NotAloneYet.id()],
             )
             .flaws(&[Flaw::NoArbiter.id()]),
-            Rule::sends("With a witness, ask for its vote.", "Ask"),
-            Rule::sends("With a power switch, order it to turn the other server off.", "SwitchOff"),
+            Rule::sends("If there is a witness, ask for its vote.", "Ask"),
+            Rule::sends(
+                "If there is a power switch, order it to turn the other server off.",
+                "SwitchOff",
+            ),
         ],
     },
     RuleGroup {
@@ -82,7 +85,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("SwitchOff"), Trigger::Message("Off")],
         rules: &[
             Rule::noted(
-                "As the power switch, turn the other server off, and confirm it.",
+                "As the power switch, turn the other server off, and confirm that it is off.",
                 &[Note::SwitchedOff.id()],
             ),
             Rule::noted(
@@ -107,10 +110,13 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "DRBD User’s Guide, resynchronization",
         on: &[Trigger::Message("Copied"), Trigger::Message("Config"), Trigger::Message("Hello")],
         rules: &[
-            Rule::sends("With a witness, ask it to require both servers again.", "Ask"),
+            Rule::sends(
+                "If there is a witness, tell it that writes should need both servers again.",
+                "Ask",
+            ),
             Rule::noted(
-                "If you have all finished writes, act as the active server, and wait for the other \
-                 server on each write.",
+                "If your history contains every finished write, act as the active server. Wait for \
+                 the other server on each write.",
                 &[Note::Active.id()],
             ),
         ],

@@ -11,8 +11,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Timer(Timer::Period.id())],
         rules: &[
             Rule::noted(
-                "If the last probe got no answer at all, suspect its target, but do not declare \
-                 it dead yet.",
+                "If the last probe got no answer at all, suspect the member that you probed, but \
+                 do not declare it dead yet.",
                 &[Note::Suspected.id()],
             )
             .flaws(&[Flaw::NoSuspicion.id()]),
@@ -57,14 +57,14 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Ping"), Trigger::Message("PingReq"), Trigger::Message("Ack")],
         rules: &[
             Rule::noted(
-                "Accept the news only if its incarnation number shows that it is newer, and \
-                 piggyback it on your next messages.",
+                "Accept the news only if its incarnation number shows that it is newer than what \
+                 you know. Then piggyback the news on your next messages.",
                 &[Note::Suspected.id(), Note::DeclaredDead.id(), Note::AliveAgain.id()],
             )
             .flaws(&[Flaw::IncarnationsIgnored.id()]),
             Rule::noted(
-                "If another member has the same suspicion, shorten the time that the suspect has \
-                 to refute it.",
+                "If another member has the same suspicion, give the suspect less time to refute \
+                 the suspicion.",
                 &[Note::Confirmed.id()],
             ),
             Rule::noted(
@@ -78,6 +78,9 @@ pub(super) const RULES: &[RuleGroup] = &[
         when: "When a member has not refuted a suspicion in time",
         source: "Das et al. 2002, the suspicion mechanism",
         on: &[Trigger::Timer(Timer::Suspicion.id())],
-        rules: &[Rule::noted("Declare it dead, and stop probing it.", &[Note::DeclaredDead.id()])],
+        rules: &[Rule::noted(
+            "Declare the member dead, and stop probing it.",
+            &[Note::DeclaredDead.id()],
+        )],
     },
 ];

@@ -10,8 +10,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Hash the key to find its cache, and ask that cache. On a ring, it is the next \
-                 cache clockwise.",
+                "Hash the key to find its cache, and ask that cache. On a ring, a key belongs to \
+                 the next cache clockwise.",
                 &[Note::Hashed.id()],
             ),
             Rule::noted("If the cache has a copy, use it.", &[Note::Hit.id(), Note::Stale.id()]),

@@ -15,7 +15,8 @@ pub const RULES: &[RuleGroup] = &[
         ],
         rules: &[
             Rule::noted(
-                "Ask the closest known peer that precedes the key, or ask the central index.",
+                "Of the peers that you know, ask the one that comes closest before the key. If \
+                 there is a central index, ask the index instead.",
                 &[Note::Hop.id()],
             ),
             Rule::noted(
@@ -30,8 +31,8 @@ pub const RULES: &[RuleGroup] = &[
         source: "Chord, §4.2 and §4.3",
         on: &[Trigger::Message("FindSuccessor")],
         rules: &[Rule::sends(
-            "If the key lies between you (exclusive) and your successor (inclusive), reply with \
-             your successor. Otherwise reply with your closest finger that precedes the key.",
+            "If the key lies after you but not after your successor, reply with your successor. \
+             Otherwise reply with the finger that comes closest before the key.",
             "NextHop",
         )
         .flaws(&[Flaw::OpenInterval.id()])],
@@ -56,19 +57,19 @@ pub const RULES: &[RuleGroup] = &[
         ],
         rules: &[
             Rule::sends(
-                "Ask your successor for its predecessor and its successor list.",
+                "Ask your successor to name its predecessor and to send its successor list.",
                 "GetNeighbours",
             ),
             Rule::noted(
-                "If that predecessor lies between you and your successor, and it answers, make it \
-                 your successor.",
+                "If that predecessor answers, and lies between you and your successor, make it \
+                 your new successor.",
                 &[Note::SuccessorChanged.id()],
             )
             .flaws(&[Flaw::AnySuccessor.id()]),
             Rule::sends("Announce yourself to your successor.", "Notify"),
             Rule::noted(
-                "If a peer that announces itself is closer than your predecessor, make it your \
-                 predecessor.",
+                "When a peer announces itself, make it your predecessor if it is closer to you \
+                 than your current predecessor.",
                 &[Note::PredecessorChanged.id()],
             ),
             Rule::noted("Refresh one finger with a lookup.", &[Note::FingerFixed.id()]),
@@ -86,8 +87,8 @@ pub const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::NoSuccessorList.id()]),
             Rule::noted(
-                "If the list is exhausted, try the nearest peer that you know. Failing that, \
-                 rejoin the ring.",
+                "If no peer is left in the list, try the nearest peer that you know. If that fails \
+                 too, rejoin the ring.",
                 &[Note::ListUsedUp.id(), Note::LeftAlone.id()],
             ),
         ],

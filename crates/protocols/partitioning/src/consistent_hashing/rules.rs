@@ -12,8 +12,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Hash the key to find its owner. On a ring, this is the next position clockwise. \
-                 All servers break ties in the same way.",
+                "Hash the key to find its owner. On a ring, the owner is the server at the next \
+                 position clockwise. All servers break ties in the same way.",
                 &[Note::Located.id()],
             )
             .flaws(&[Flaw::TokensCollide.id()]),
@@ -22,7 +22,7 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Redirected.id()],
             ),
             Rule::noted(
-                "Copy the result to the next servers, skipping any position whose server already \
+                "Copy the result to the next servers. Skip a position if the server there already \
                  has a copy.",
                 &[Note::Copied.id()],
             )
@@ -40,7 +40,8 @@ pub const RULES: &[RuleGroup] = &[
                 "Stored",
             ),
             Rule::sends(
-                "Store keys that are handed over, under the same condition.",
+                "When keys are handed over to you, store them only if the sender has the same \
+                 membership as you.",
                 "Transferred",
             ),
         ],
@@ -55,7 +56,8 @@ pub const RULES: &[RuleGroup] = &[
             Trigger::Command("weigh"),
         ],
         rules: &[Rule::sends(
-            "Tell the manager whether you want keys, and whether you have handed yours over.",
+            "Tell the manager whether you want to hold keys, and whether you have finished handing \
+             keys over.",
             "Report",
         )],
     },
@@ -64,9 +66,13 @@ pub const RULES: &[RuleGroup] = &[
         source: "FAWN (Andersen et al. 2011); Dynamo, §4.7",
         on: &[Trigger::Any],
         rules: &[
-            Rule::noted("Remove a server that has missed too many reports.", &[Note::GivenUp.id()]),
             Rule::noted(
-                "If a server has lost its disk, have the other owners send it all its keys again.",
+                "Remove a server if too many of its reports have not arrived.",
+                &[Note::GivenUp.id()],
+            ),
+            Rule::noted(
+                "If a server has lost its disk, tell the other owners of its keys to send it new \
+                 copies.",
                 &[Note::NewDisk.id()],
             ),
             Rule::noted(
@@ -85,7 +91,7 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Adopt it only if its number is higher than that of your current membership.",
+                "Adopt the new membership only if it has a higher number than your current one.",
                 &[Note::Adopted.id()],
             )
             .flaws(&[Flaw::AnyMembership.id()]),

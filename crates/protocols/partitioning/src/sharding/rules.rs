@@ -16,16 +16,20 @@ pub const RULES: &[RuleGroup] = &[
         ],
         rules: &[
             Rule::sends(
-                "If the directory assigns keys individually, ask it which shard has the key.",
+                "If the directory assigns keys individually, ask the directory which shard has the \
+                 key.",
                 "Locate",
             ),
-            Rule::noted("Send an operation to the shard that owns its key.", &[Note::Routed.id()]),
+            Rule::noted(
+                "Send each operation to the shard that owns the operation's key.",
+                &[Note::Routed.id()],
+            ),
             Rule::noted(
                 "Send a query to every shard that may have matching keys.",
                 &[Note::Scattered.id()],
             ),
             Rule::noted(
-                "With a global index, send a find request to the shard that indexes the value.",
+                "With a global index, send a “find” request to the shard that indexes the value.",
                 &[Note::IndexAsked.id()],
             ),
         ],
@@ -38,7 +42,7 @@ pub const RULES: &[RuleGroup] = &[
             Rule::noted("Refuse requests for keys that you do not own.", &[Note::WrongShard.id()]),
             Rule::sends("Perform each operation only once, and answer.", "Executed"),
             Rule::noted(
-                "If the key is being moved, note that it must be sent again.",
+                "If the key is being moved, note that the key must be sent to the new owner again.",
                 &[Note::WriteRemembered.id()],
             )
             .flaws(&[Flaw::NoCatchUp.id()]),
@@ -56,7 +60,7 @@ pub const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::noted("After a refusal, fetch the map again.", &[Note::MapDoubted.id()]),
             Rule::noted(
-                "Answer a query when all its ranges have been read.",
+                "Answer a query once all the ranges that it covers have been read.",
                 &[Note::Gathered.id()],
             ),
         ],
@@ -80,7 +84,7 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::RangesMerged.id()],
             ),
             Rule::noted(
-                "Record a move, and keep telling the old owner to perform it until it is done.",
+                "Record a move, and keep reminding the old owner until the move is done.",
                 &[Note::MoveOrdered.id()],
             ),
             Rule::noted(
@@ -103,7 +107,7 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::CatchingUp.id()],
             ),
             Rule::noted(
-                "Stop serving, and only then hand over the range with its last changes.",
+                "Stop serving the range. Only then hand it over, together with the last changes.",
                 &[Note::HandedOver.id()],
             )
             .flaws(&[Flaw::TwoOwners.id()]),
@@ -123,11 +127,14 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Index")],
         rules: &[
             Rule::noted(
-                "Apply it only if its version is newer than that of the index entry.",
+                "Apply the update only if it has a newer version than the index entry.",
                 &[Note::IndexAdded.id(), Note::IndexRemoved.id()],
             )
             .flaws(&[Flaw::IndexWithoutVersions.id()]),
-            Rule::sends("Acknowledge it, so that the row's owner stops resending it.", "Indexed"),
+            Rule::sends(
+                "Acknowledge the update, so that the row's owner stops resending it.",
+                "Indexed",
+            ),
         ],
     },
 ];

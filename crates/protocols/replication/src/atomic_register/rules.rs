@@ -27,7 +27,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Latest"), Trigger::Request],
         rules: &[
             Rule::noted(
-                "For a write, use the latest version number plus one. Your name breaks ties.",
+                "For a write, use the latest version number plus one. If two writes get the same \
+                 number, the writers' names decide their order.",
                 &[Note::VersionTaken.id()],
             ),
             Rule::noted(
@@ -44,7 +45,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Store")],
         rules: &[
             Rule::noted("Store it if it is newer than yours.", &[Note::Stored.id()]),
-            Rule::sends("Acknowledge it in either case.", "Stored"),
+            Rule::sends("Acknowledge the version, whether or not you stored it.", "Stored"),
         ],
     },
     RuleGroup {

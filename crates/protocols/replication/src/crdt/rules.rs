@@ -12,15 +12,18 @@ pub(super) const RULES: &[RuleGroup] = &[
         when: "When a user adds or removes a like",
         source: "Shapiro et al. 2011, counters",
         on: &[Command("like"), Command("unlike")],
-        rules: &[Rule::noted("Count it separately from the likes on other devices.", EDITED)],
+        rules: &[Rule::noted(
+            "Count the change separately from the likes on other devices.",
+            EDITED,
+        )],
     },
     RuleGroup {
         when: "When a user changes the title",
         source: "Shapiro et al. 2011, registers",
         on: &[Command("title")],
         rules: &[Rule::noted(
-            "Replace all titles that this device has seen, using a later timestamp than any of \
-             theirs.",
+            "Replace all titles that this device has seen. Give the new title a later timestamp \
+             than all of those titles.",
             EDITED,
         )],
     },
@@ -34,8 +37,11 @@ pub(super) const RULES: &[RuleGroup] = &[
         when: "When a user removes a tag",
         source: "Shapiro et al. 2011, observed-remove set",
         on: &[Command("untag")],
-        rules: &[Rule::noted("Remove only the additions that this device has seen.", EDITED)
-            .flaws(&[Flaw::RemovedUnseen.id()])],
+        rules: &[Rule::noted(
+            "Cancel only those additions of the tag that this device has seen.",
+            EDITED,
+        )
+        .flaws(&[Flaw::RemovedUnseen.id()])],
     },
     RuleGroup {
         when: "When a user types a letter",
@@ -66,7 +72,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "Shapiro et al. 2011, state-based replication",
         on: &[Message("Copy")],
         rules: &[Rule::noted(
-            "Keep the higher count for each device, and add any edits that you have not seen.",
+            "For each device, keep the higher of the two counts. Add any edits that you have not \
+             seen.",
             &[Note::Merged.id()],
         )
         .flaws(&[Flaw::MergedTwice.id()])],
@@ -92,7 +99,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::sends("Acknowledge it with a receipt.", "Receipt"),
             Rule::noted(
-                "Wait until you have all the edits that its author had seen.",
+                "Hold the edit back until you have all earlier edits that its author had seen.",
                 &[Note::UpdateWaits.id()],
             ),
             Rule::noted("Apply the edit exactly once.", &[Note::UpdateApplied.id()]),

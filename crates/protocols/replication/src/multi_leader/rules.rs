@@ -19,7 +19,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::OwnEditDropped.id()],
             ),
             Rule::sends(
-                "Transformation: send the edit itself, via the site that orders the edits.",
+                "Transformation: send the edit, not the whole list. It travels through the site \
+                 that orders the edits.",
                 "Edit",
             ),
         ],
@@ -39,7 +40,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Lists")],
         rules: &[
             Rule::noted(
-                "Last writer wins: adopt the other list if its timestamp is later.",
+                "Last writer wins: adopt the other list if its timestamp is later than that of \
+                 your list.",
                 &[Note::ListReplaced.id()],
             ),
             Rule::noted(
@@ -47,7 +49,7 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::SiblingsFound.id()],
             ),
             Rule::noted(
-                "Merge function: combine the items of such conflicting lists into one list.",
+                "Merge function: if two lists conflict, combine their items into one list.",
                 &[Note::SiblingsFound.id()],
             ),
         ],
@@ -60,13 +62,13 @@ pub(super) const RULES: &[RuleGroup] = &[
             Rule::always("Handle edits in numerical order, and wait for any that are missing.")
                 .flaws(&[Flaw::OrderNotAwaited.id()]),
             Rule::noted(
-                "At the ordering site, transform the edit against the edits that its author had \
-                 not seen. Then number it and forward it.",
+                "At the ordering site, transform the new edit to account for the edits that its \
+                 author had not seen. Then number the new edit and forward it.",
                 &[Note::EditOrdered.id()],
             ),
             Rule::noted(
-                "At other sites, transform the edit against your own edits that are not yet \
-                 ordered, and apply it.",
+                "At other sites, transform the new edit to account for your own edits that are not \
+                 yet ordered. Then apply the new edit.",
                 &[Note::EditAdjusted.id()],
             ),
             Rule::sends("Acknowledge the edits that have arrived.", "Receipt"),

@@ -19,7 +19,7 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::RequestPending.id(), Note::DuplicateRequestSuppressed.id()],
             ),
             Rule::noted("Append a new write to your log.", &[Note::WriteTaken.id()]),
-            Rule::sends("Send it to all replicas.", "Ship"),
+            Rule::sends("Send the write to all replicas.", "Ship"),
         ],
     },
     RuleGroup {
@@ -27,8 +27,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "Synchronous Versus Asynchronous Replication",
         on: &[Trigger::Any],
         rules: &[Rule::noted(
-            "Apply the write and answer its client. Depending on the mode, enough means none, some \
-             or all of the replicas.",
+            "Apply the write and answer its client. Depending on the mode, “enough” means none, \
+             some or all of the replicas.",
             &[Note::Acknowledged.id()],
         )],
     },
@@ -38,7 +38,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Request, Trigger::Message("Ship"), Trigger::Message("Confirm")],
         rules: &[
             Rule::noted(
-                "If the client's token shows that it has seen newer data than yours, make it wait.",
+                "If the token shows that the client has seen newer data than yours, make the \
+                 client wait.",
                 &[Note::ReadWaits.id()],
             ),
             Rule::noted("Answer from your own copy.", &[Note::ReadAnswered.id()]),
@@ -49,7 +50,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "Handling Node Outages",
         on: &[Trigger::Timer(Timer::Heartbeat.id())],
         rules: &[Rule::sends(
-            "Send each replica the writes that it is missing, or an empty heartbeat.",
+            "Send each replica the writes that it is missing. If it is missing none, send an empty \
+             heartbeat.",
             "Ship",
         )],
     },
@@ -83,7 +85,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "Handling Node Outages",
         on: &[Trigger::Message("Diverged")],
         rules: &[Rule::noted(
-            "Send it everything after the last write that you both have.",
+            "Send the replica everything after the last write that you both have.",
             &[Note::WentBack.id()],
         )],
     },
@@ -92,7 +94,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "Handling Node Outages",
         on: &[Trigger::Timer(Timer::Patience.id()), Trigger::Command("promote")],
         rules: &[Rule::noted(
-            "Start a new epoch, and ask the other servers to accept you as its primary.",
+            "Start a new epoch, and ask the other servers to accept you as the primary of that \
+             epoch.",
             &[Note::TakesOver.id()],
         )],
     },
@@ -102,8 +105,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("TakeOver")],
         rules: &[
             Rule::noted(
-                "Agree only if the proposed epoch is new to you, so that you agree at most once \
-                 per epoch.",
+                "Agree only if the proposed epoch is new to you. In this way, you agree at most \
+                 once per epoch.",
                 &[Note::Agreed.id()],
             )
             .flaws(&[Flaw::AgreedTwice.id()]),
@@ -120,13 +123,13 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Agree"), Trigger::Timer(Timer::Patience.id())],
         rules: &[
             Rule::noted(
-                "If it has sent a more recent log, adopt that log first.",
+                "If that server has sent a more recent log than yours, adopt that log first.",
                 &[Note::MissingWritesFetched.id()],
             )
             .flaws(&[Flaw::LaggingPromoted.id()]),
             Rule::noted(
                 "Become the primary once a majority agrees. With only two servers, take over alone \
-                 if an operator promoted you and the other is silent.",
+                 if an operator promoted you and the other server is silent.",
                 &[Note::BecamePrimary.id()],
             ),
         ],

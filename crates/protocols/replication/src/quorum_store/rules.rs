@@ -26,10 +26,10 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::VersionPerServer.id()]),
             Rule::noted(
-                "Keep all other values alongside it, as siblings.",
+                "Keep all other values as siblings of the new value.",
                 &[Note::SiblingsLeft.id()],
             ),
-            Rule::sends("Send the write to the N servers that hold its key.", "Store"),
+            Rule::sends("Send the write to the N servers that hold the key.", "Store"),
         ],
     },
     RuleGroup {
@@ -44,12 +44,13 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Store"), Trigger::Message("Exchange")],
         rules: &[
             Rule::noted(
-                "Merge it with yours. Keep concurrent values, or only the last writer's.",
+                "Merge the copy with yours. Depending on the mode, keep all concurrent values or \
+                 only the last writer's value.",
                 &[Note::CopyUpdated.id()],
             ),
             Rule::noted(
-                "If the copy is meant for an unresponsive server, keep it with a hint that names \
-                 that server.",
+                "If the copy is meant for an unresponsive server, keep the copy together with a \
+                 hint that names that server.",
                 &[Note::StandsIn.id()],
             ),
             Rule::sends("Confirm that the copy is stored.", "Stored"),
@@ -81,8 +82,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::ReadAnswered.id()],
             ),
             Rule::sends(
-                "Tell the client which writes it has now seen. The client remembers this for each \
-                 key.",
+                "Tell the client which writes the answer includes. The client remembers this for \
+                 each key.",
                 "Reply",
             )
             .flaws(&[Flaw::ContextForgotten.id()]),
@@ -112,7 +113,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "§4.6",
         on: &[Trigger::Timer(Timer::Sync.id()), Trigger::Message("Stored")],
         rules: &[
-            Rule::sends("Keep sending the copy to the server that it was meant for.", "Store"),
+            Rule::sends("Keep sending the copy to the server that should hold it.", "Store"),
             Rule::noted(
                 "Delete the copy only when that server has confirmed receiving it.",
                 &[Note::HandedOver.id()],
@@ -126,7 +127,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Timer(Timer::Sync.id()), Trigger::Message("Compare")],
         rules: &[
             Rule::sends(
-                "Send the root of your hash tree. Where hashes differ, go down a level.",
+                "Send the root of your hash tree. Where hashes differ, compare the hashes one \
+                 level further down.",
                 "Compare",
             ),
             Rule::noted(

@@ -15,7 +15,7 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Full.id(), Note::RateLimited.id()],
             ),
             Rule::unless(
-                "Assign the call to a worker, or queue it. A balancer forwards it at once.",
+                "Assign the call to a worker, or queue it. A balancer forwards the call at once.",
                 &[Note::Full.id(), Note::RateLimited.id()],
             ),
         ],
@@ -46,16 +46,19 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Error"), Trigger::Timer(Timer::Timeout.id())],
         rules: &[
             Rule::noted(
-                "Retry on another node, if any retries are left and the budget allows it.",
+                "Retry on another node, if any retries are left and the retry budget is not used \
+                 up.",
                 &[Note::Retry.id()],
             ),
             Rule::noted(
-                "A queue redelivers the message until it succeeds or becomes a dead letter.",
+                "A queue redelivers the message until the message is processed or becomes a dead \
+                 letter.",
                 &[Note::Redelivered.id(), Note::DeadLetter.id()],
             )
             .flaws(&[Flaw::DeliversOnce.id()]),
             Rule::unless(
-                "Otherwise the request fails, unless the call is optional.",
+                "If there is no further attempt, the request fails, unless the failed call was \
+                 optional.",
                 &[Note::Retry.id(), Note::Redelivered.id(), Note::DeadLetter.id()],
             )
             .flaws(&[Flaw::ErrorSwallowed.id()]),
@@ -72,8 +75,8 @@ pub const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::HitRenewsTtl.id()]),
             Rule::noted(
-                "Otherwise the value is fetched and stored. With coalescing, further misses wait \
-                 for the same fetch.",
+                "Otherwise fetch the value and store it. With coalescing, other requests for that \
+                 key wait for the same fetch.",
                 &[Note::Missed.id(), Note::Coalesced.id()],
             ),
         ],
@@ -83,8 +86,8 @@ pub const RULES: &[RuleGroup] = &[
         source: "PostgreSQL, Streaming Replication",
         on: &[Trigger::Any, Trigger::Timer(Timer::Ship.id())],
         rules: &[Rule::sends(
-            "Send the write to the replicas. If replication is synchronous, answer only once they \
-             have applied it.",
+            "Send the write to the replicas. If replication is synchronous, answer only after the \
+             replicas have applied the write.",
             "Replicate",
         )
         .flaws(&[Flaw::AnswersEarly.id()])],
@@ -101,8 +104,8 @@ pub const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::PromotesAnyReplica.id()]),
             Rule::noted(
-                "To scale a service, multiply its number of replicas by its utilization, divide by \
-                 the target utilization, and round up.",
+                "To scale a service, divide its current utilization by the target utilization. \
+                 Multiply by the number of replicas, and round up.",
                 &[Note::Scaled.id()],
             ),
         ],

@@ -54,7 +54,7 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Unhealthy.id()],
             ),
             Rule::noted(
-                "List a new or unhealthy instance after one successful probe.",
+                "Put a new or unhealthy instance on the list as soon as it passes one probe.",
                 &[Note::Healthy.id()],
             ),
         ],
@@ -65,11 +65,14 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Lookup")],
         rules: &[
             Rule::noted(
-                "After a restart, do not answer for one lease period.",
+                "After a restart, wait for one lease period before you answer.",
                 &[Note::WarmingUp.id()],
             )
             .flaws(&[Flaw::ListsAtOnce.id()]),
-            Rule::sends("Otherwise return the healthy instances that have a lease.", "List"),
+            Rule::sends(
+                "At all other times, return the healthy instances that have a lease.",
+                "List",
+            ),
         ],
     },
     RuleGroup {

@@ -24,13 +24,13 @@ pub(super) const RULES: &[RuleGroup] = &[
             Rule::noted("Drop the message if it is a duplicate.", &[Note::CopyDropped.id()])
                 .flaws(&[Flaw::RepeatedDelivered.id()]),
             Rule::noted(
-                "In FIFO, causal and total order, hold the message back while an earlier message \
-                 from its sender is missing.",
+                "For FIFO, causal or total order, hold the message back while an earlier message \
+                 from the same sender is missing.",
                 &[Note::PredecessorMissing.id()],
             ),
             Rule::noted(
-                "In causal and total order, also hold it back until you have every message that \
-                 its sender had delivered.",
+                "For causal or total order, also wait until you have every message that the sender \
+                 had delivered before sending this one.",
                 &[Note::CauseMissing.id()],
             )
             .flaws(&[Flaw::CausesNotAwaited.id()]),
@@ -47,12 +47,13 @@ pub(super) const RULES: &[RuleGroup] = &[
         ],
         rules: &[
             Rule::sends(
-                "As the token holder, assign it the next position, and tell all other processes.",
+                "If you hold the token, give the message the next position, and tell all other \
+                 processes.",
                 "SetOrder",
             ),
             Rule::noted(
-                "Otherwise hold it back until its position is announced, even if it is your own \
-                 message.",
+                "Otherwise hold the message back until its position is announced, even if it is \
+                 your own message.",
                 &[Note::PlaceAwaited.id()],
             )
             .flaws(&[Flaw::OrderNotAwaited.id()]),

@@ -17,7 +17,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         ],
         rules: &[
             Rule::always("Add 1 to your Lamport clock and to your own entry in the vector."),
-            Rule::always("Set the hybrid clock to the physical time if that is later."),
+            Rule::always("If the hybrid clock is behind the physical time, set it to that time."),
             Rule::sends("Put the three timestamps into the message.", "Message")
                 .flaws(&[Flaw::TimestampNotCarried.id()]),
         ],
@@ -28,7 +28,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Message")],
         rules: &[
             Rule::noted(
-                "If its Lamport time is later than yours, adopt that time.",
+                "If the message’s Lamport time is later than yours, adopt that time.",
                 &[Note::SetForward.id()],
             )
             .flaws(&[Flaw::ReceiveWithoutMax.id()]),

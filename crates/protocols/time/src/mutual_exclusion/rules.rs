@@ -10,7 +10,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "Lamport 1978, rule 1",
         on: &[Trigger::Timer(Timer::Want.id()), Trigger::Command("lock")],
         rules: &[Rule::sends(
-            "Queue a request stamped with your Lamport time, and send it to all other processes.",
+            "Stamp a request with your Lamport time. Add the request to your queue, and send it to \
+             all other processes.",
             "RequestResource",
         )],
     },
@@ -24,15 +25,17 @@ pub(super) const RULES: &[RuleGroup] = &[
         ],
         rules: &[
             Rule::always(
-                "Handle the messages from each process once, in the order in which they were sent.",
+                "Handle each message only once. Handle messages from the same process in the order \
+                 in which they were sent.",
             )
             .flaws(&[Flaw::Overtaking.id()]),
             Rule::noted(
-                "On a request, add it to your queue in timestamp order, and acknowledge it.",
+                "If the message is a request, add it to your queue in timestamp order, and \
+                 acknowledge it.",
                 &[Note::Queued.id()],
             ),
             Rule::noted(
-                "On a release, remove the sender's request from your queue.",
+                "If the message is a release, remove the sender's request from your queue.",
                 &[Note::Dequeued.id()],
             ),
         ],
@@ -43,7 +46,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Wait until you have a message from every other process with a later timestamp \
+                "Wait until every other process has sent you a message that has a later timestamp \
                  than your request.",
                 &[Note::Awaits.id()],
             )
@@ -56,7 +59,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "Lamport 1978, rule 3",
         on: &[Trigger::Timer(Timer::Hold.id()), Trigger::Command("release")],
         rules: &[Rule::sends(
-            "Only now remove your request from the queue, and tell all other processes.",
+            "Remove your request from the queue, and tell all other processes. Do not remove it \
+             any earlier.",
             "ReleaseResource",
         )
         .flaws(&[Flaw::ReleasedEarly.id()])],

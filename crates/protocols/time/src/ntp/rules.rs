@@ -28,13 +28,14 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Message("Answer")],
         rules: &[
             Rule::noted(
-                "Ignore it unless it is the source's first answer to the latest poll.",
+                "Use only each source's first answer to the latest poll. Ignore any other answer.",
                 &[Note::Bogus.id()],
             )
             .flaws(&[Flaw::OriginUnchecked.id()]),
             Rule::noted("The round trip is (t4 − t1) − (t3 − t2).", &[Note::Measured.id()]),
             Rule::noted(
-                "The offset is ((t2 − t1) + (t3 − t4)) / 2, give or take half the round trip.",
+                "The offset is ((t2 − t1) + (t3 − t4)) / 2. The error is at most half the round \
+                 trip.",
                 &[Note::Measured.id()],
             )
             .flaws(&[Flaw::DelayIgnored.id()]),
@@ -50,7 +51,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::NoMajority.id()],
             ),
             Rule::noted(
-                "Use the midpoint of the overlap, and discard the intervals outside it.",
+                "Use the midpoint of the overlap, and discard the intervals that lie outside the \
+                 overlap.",
                 &[Note::Outvoted.id()],
             )
             .flaws(&[Flaw::SourcesAveraged.id()]),

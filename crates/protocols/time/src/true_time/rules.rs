@@ -13,7 +13,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::sends("The master answers with its time.", "Tick"),
             Rule::noted(
-                "The true time lies between that answer and the answer plus the round trip.",
+                "The true time is at least the master’s time, and at most the master’s time plus \
+                 the round trip.",
                 &[Note::Synchronized.id()],
             ),
             Rule::noted(
@@ -33,13 +34,13 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::Locked.id()],
             ),
             Rule::noted(
-                "Use the upper bound of the interval (latest) as the write’s timestamp.",
+                "Use the upper bound of the interval, called “latest”, as the write’s timestamp.",
                 &[Note::Stamped.id()],
             )
             .flaws(&[Flaw::EarlyTimestamp.id()]),
             Rule::noted(
-                "Hide the write until the lower bound (earliest) has passed the timestamp. Then \
-                 answer.",
+                "Hide the write until the lower bound, called “earliest”, has passed the write’s \
+                 timestamp. Then answer.",
                 &[Note::Committed.id()],
             )
             .flaws(&[Flaw::NoCommitWait.id()]),
@@ -56,7 +57,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::ReadStamped.id()],
             ),
             Rule::noted(
-                "If a write with an earlier timestamp is still hidden, the owner waits for it.",
+                "If a write with an earlier timestamp is still hidden, the owner waits until that \
+                 write is visible.",
                 &[Note::ReadHeld.id()],
             )
             .flaws(&[Flaw::ReadNotHeld.id()]),

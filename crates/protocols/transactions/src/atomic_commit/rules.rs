@@ -12,8 +12,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Request],
         rules: &[
             Rule::noted(
-                "Begin a transaction: ask each server that holds one of the accounts involved to \
-                 do its part.",
+                "Begin a transaction. Find the servers that hold the accounts, and ask each server \
+                 to do its part.",
                 &[Note::Begun.id()],
             ),
             Rule::noted(
@@ -61,8 +61,11 @@ pub const RULES: &[RuleGroup] = &[
                  the locks.",
                 &[Note::VotedRead.id()],
             ),
-            Rule::noted("Write a yes vote to disk before sending it.", &[Note::VoteForced.id()])
-                .flaws(&[Flaw::VoteNotForced.id()]),
+            Rule::noted(
+                "If your vote is yes, write it to disk before you send it.",
+                &[Note::VoteForced.id()],
+            )
+            .flaws(&[Flaw::VoteNotForced.id()]),
             Rule::noted(
                 "Vote yes, and keep the locks until the outcome is known.",
                 &[Note::VotedYes.id()],
@@ -85,7 +88,8 @@ pub const RULES: &[RuleGroup] = &[
             ),
             Rule::noted("Commit if all participants have voted yes.", &[Note::DecidedCommit.id()]),
             Rule::noted(
-                "Write a commit decision to disk before telling the participants and the client.",
+                "If the decision is to commit, write it to disk before you tell the participants \
+                 and the client.",
                 &[Note::CommitForced.id()],
             )
             .flaws(&[Flaw::CommitNotForced.id()]),
@@ -97,10 +101,13 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "If it has committed, change the accounts and release the locks.",
+                "If the transaction has committed, change the accounts and release the locks.",
                 &[Note::Committed.id()],
             ),
-            Rule::noted("If it has aborted, just release the locks.", &[Note::Aborted.id()]),
+            Rule::noted(
+                "If the transaction has aborted, just release the locks.",
+                &[Note::Aborted.id()],
+            ),
             Rule::sends("In two-phase commit, acknowledge the coordinator’s decision.", "Ack"),
         ],
     },
@@ -120,12 +127,13 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Timer(Timer::Timeout.id())],
         rules: &[
             Rule::noted(
-                "Abort if you are the coordinator and have not yet decided, or a participant and \
-                 have not yet voted.",
+                "As the coordinator, abort if you have not yet decided. As a participant, abort if \
+                 you have not yet voted.",
                 &[Note::NoAnswer.id(), Note::GaveUp.id()],
             ),
             Rule::noted(
-                "After a yes vote, never decide alone. Keep the locks and ask the other servers.",
+                "If you have voted yes, never decide alone. Keep the locks and ask the other \
+                 servers for the outcome.",
                 &[Note::Blocked.id()],
             )
             .flaws(&[Flaw::DecideByTimeout.id()]),
@@ -146,7 +154,7 @@ pub const RULES: &[RuleGroup] = &[
                 "Report",
             ),
             Rule::noted(
-                "If another participant knows the outcome, adopt it.",
+                "If another participant knows the outcome, adopt that outcome.",
                 &[Note::ToldByPeer.id()],
             ),
         ],
@@ -156,7 +164,8 @@ pub const RULES: &[RuleGroup] = &[
         source: "Mohan, Lindsay & Obermarck 1986: two-phase commit",
         on: &[Trigger::Restart],
         rules: &[Rule::noted(
-            "Lock the accounts again for each yes vote that has no outcome in the log.",
+            "If the log shows that you voted yes but shows no outcome, lock that transaction’s \
+             accounts again.",
             &[Note::InDoubt.id()],
         )],
     },
@@ -185,8 +194,8 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Polls.id()],
             ),
             Rule::noted(
-                "If a participant is pre-committed, pre-commit the others and commit. Otherwise \
-                 abort.",
+                "If any participant is pre-committed, send PreCommit to the others, and then \
+                 commit. Otherwise abort.",
                 &[Note::Terminated.id()],
             ),
         ],
@@ -207,7 +216,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Phase1a"), Trigger::Message("Phase2a")],
         rules: &[
             Rule::sends(
-                "Promise to ignore lower ballots, and report any decision accepted before.",
+                "Promise to ignore lower ballots, and report any decision that you have already \
+                 accepted.",
                 "Phase1b",
             ),
             Rule::sends(
@@ -227,7 +237,8 @@ pub const RULES: &[RuleGroup] = &[
                 "Phase2a",
             ),
             Rule::noted(
-                "If a majority has accepted, the decision is final. Tell the participants.",
+                "Once a majority has accepted a decision, that decision is final. Tell the \
+                 participants.",
                 &[Note::DecidedCommit.id(), Note::DecidedAbort.id()],
             ),
         ],

@@ -12,13 +12,14 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Request],
         rules: &[
             Rule::noted(
-                "Keep each idempotency key for as long as its client may retry. For a known key, \
-                 just repeat the answer.",
+                "Keep each idempotency key for as long as its client may retry. If you have seen \
+                 the key before, just repeat your earlier answer.",
                 &[Note::RequestRepeated.id()],
             )
             .flaws(&[Flaw::KeyExpiresEarly.id()]),
             Rule::noted(
-                "For a new key, move the money, or decline if there is not enough.",
+                "If the key is new, move the money. Decline the payment if there is not enough \
+                 money.",
                 &[Note::Paid.id(), Note::Declined.id()],
             ),
             Rule::noted(
@@ -27,8 +28,8 @@ pub const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::KeyInMemory.id()]),
             Rule::noted(
-                "For an order, also store the message for Shipping in the outbox, in that same \
-                 transaction.",
+                "For an order, use the same transaction to put a message to Shipping into the \
+                 outbox.",
                 &[Note::OutboxStored.id()],
             )
             .flaws(&[Flaw::DualWrite.id()]),
@@ -51,7 +52,7 @@ pub const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::ShippedAgain.id()]),
             Rule::noted("If the order is new, ship it.", &[Note::Shipped.id()]),
-            Rule::sends("Acknowledge the message in either case.", "Shipped"),
+            Rule::sends("Acknowledge the message, whether or not the order is new.", "Shipped"),
         ],
     },
     RuleGroup {

@@ -11,14 +11,19 @@ pub const RULES: &[RuleGroup] = &[
         source: "Adya 1999; PostgreSQL 15 documentation, §13.2.1",
         on: &[Trigger::Any],
         rules: &[
-            Rule::noted("Show the transaction its own changes.", &[Note::ReadOwn.id()])
-                .flaws(&[Flaw::OwnWritesUnseen.id()]),
             Rule::noted(
-                "At read uncommitted, show the newest version of each row, committed or not.",
+                "Let the transaction see the changes that it has made itself.",
+                &[Note::ReadOwn.id()],
+            )
+            .flaws(&[Flaw::OwnWritesUnseen.id()]),
+            Rule::noted(
+                "At the level “read uncommitted”, show the newest version of each row, committed \
+                 or not.",
                 &[Note::ReadNewest.id()],
             ),
             Rule::noted(
-                "At read committed, show the data that was committed before the statement began.",
+                "At the level “read committed”, show the data that was committed before the \
+                 statement began.",
                 &[Note::ReadCommitted.id()],
             ),
         ],
@@ -38,7 +43,8 @@ pub const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::DirtyWrites.id()]),
             Rule::noted(
-                "At read committed, recheck a row if it changed while the statement was waiting.",
+                "At the level “read committed”, recheck a row if it changed while the statement \
+                 was waiting.",
                 &[Note::RowLookedAtAgain.id()],
             ),
         ],
@@ -58,7 +64,8 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::ReadSnapshot.id()],
             ),
             Rule::noted(
-                "Fail a transaction that would overwrite a change that is not in its snapshot.",
+                "Abort a transaction if it tries to overwrite a change that its snapshot does not \
+                 include.",
                 &[Note::UpdateRefused.id()],
             )
             .flaws(&[Flaw::SecondWriterWins.id()]),
@@ -70,13 +77,14 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Keep track of writes that replace data that a concurrent transaction has read.",
+                "Record a conflict when one transaction replaces data that a concurrent \
+                 transaction has read.",
                 &[Note::ConflictRecorded.id()],
             )
             .flaws(&[Flaw::SsiEdgeMissing.id()]),
             Rule::noted(
-                "Fail the transaction if two consecutive conflicts of this kind could be part of a \
-                 cycle.",
+                "Abort the transaction if two consecutive conflicts of this kind could be part of \
+                 a cycle.",
                 &[Note::DependenciesRefused.id()],
             ),
         ],
@@ -87,8 +95,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Wait until all transactions that are writing the rows have ended, then lock the \
-                 rows.",
+                "If other transactions are writing the rows, wait until those transactions end. \
+                 Then lock the rows.",
                 &[Note::ReadLocked.id()],
             )
             .flaws(&[Flaw::WriteLocksReleased.id()]),
@@ -98,8 +106,8 @@ pub const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::ReadLocksReleased.id()]),
             Rule::noted(
-                "At serializable, also lock the search condition, so that no new matching row can \
-                 appear.",
+                "At the level “serializable”, also lock the search condition, so that no new \
+                 matching row can appear.",
                 &[Note::PredicateLocked.id()],
             )
             .flaws(&[Flaw::NoPredicateLocks.id()]),
@@ -115,7 +123,7 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::StatementWaits.id()],
             ),
             Rule::noted(
-                "If transactions wait for each other in a cycle, fail one of them.",
+                "If transactions wait for each other in a cycle, abort one of them.",
                 &[Note::DeadlockEnded.id()],
             ),
         ],
@@ -126,8 +134,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "If it commits, mark all its versions as committed in one step, and release its \
-                 locks.",
+                "If the transaction commits, mark all its versions as committed in one step, and \
+                 release its locks.",
                 &[Note::Committed.id()],
             ),
             Rule::noted(
@@ -142,8 +150,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Timer(Timer::Vacuum.id()), Trigger::Command("vacuum")],
         rules: &[
             Rule::noted(
-                "Keep all versions back to the oldest snapshot in use, and back to the first write \
-                 of any open transaction.",
+                "Keep all versions from the time of the oldest snapshot in use onwards. If an open \
+                 transaction began writing earlier, keep them from that time onwards.",
                 &[Note::VersionsKept.id()],
             )
             .flaws(&[Flaw::VacuumIgnoresSnapshots.id()]),

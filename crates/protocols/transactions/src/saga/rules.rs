@@ -13,8 +13,8 @@ pub const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::noted("Add the saga to the log, and start its first step.", &[Note::Begun.id()]),
             Rule::sends(
-                "For an audit, ask each service how much money it holds. Running sagas continue in \
-                 the meantime.",
+                "For an audit, ask each service how much money it holds. Meanwhile, unfinished \
+                 sagas continue to run.",
                 "Ask",
             ),
         ],
@@ -29,7 +29,7 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Repeated.id()],
             ),
             Rule::noted(
-                "Refuse if an account does not hold enough for the step.",
+                "Refuse if an account does not hold enough to cover the step.",
                 &[Note::StepRefused.id()],
             ),
             Rule::noted(
@@ -83,7 +83,7 @@ pub const RULES: &[RuleGroup] = &[
                 "Undo",
             ),
             Rule::sends(
-                "If no service is left, tell the gateway how the saga has ended.",
+                "If there is no such service, tell the gateway how the saga has ended.",
                 "Finished",
             ),
         ],

@@ -16,11 +16,13 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Read the version with the largest write timestamp (W) that does not exceed TS.",
+                "Consider the versions whose write timestamp (W) is at most TS. Read the one with \
+                 the largest write timestamp.",
                 &[Note::VersionRead.id()],
             ),
             Rule::noted(
-                "If that version's read timestamp (R) is smaller than TS, raise it to TS.",
+                "If that version's read timestamp (R) is smaller than TS, raise the read timestamp \
+                 to TS.",
                 &[Note::VersionRead.id()],
             ),
         ],
@@ -31,13 +33,14 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Abort the transaction if the version that it would read has an R greater than TS.",
+                "Find the version that the transaction would read. If that version's read \
+                 timestamp is greater than TS, abort the transaction.",
                 &[Note::WriteTooLate.id()],
             )
             .flaws(&[Flaw::LateWriteAccepted.id()]),
             Rule::noted(
-                "Otherwise add a version with W and R set to TS, or overwrite the transaction's \
-                 own version.",
+                "Otherwise add a version with both timestamps set to TS. If the transaction \
+                 already has its own version, overwrite that version instead.",
                 &[Note::VersionWritten.id()],
             ),
         ],
@@ -48,11 +51,14 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Wait until all versions that it has read are committed.",
+                "Wait until all versions that the transaction has read are committed.",
                 &[Note::CommitWaits.id()],
             )
             .flaws(&[Flaw::CommitWithoutWaiting.id()]),
-            Rule::noted("Mark its versions as committed.", &[Note::Committed.id()]),
+            Rule::noted(
+                "Mark the transaction's own versions as committed.",
+                &[Note::Committed.id()],
+            ),
         ],
     },
     RuleGroup {
@@ -60,7 +66,7 @@ pub const RULES: &[RuleGroup] = &[
         source: SOURCE,
         on: &[Trigger::Any],
         rules: &[
-            Rule::noted("Remove its versions.", &[Note::Aborted.id()]),
+            Rule::noted("Remove the versions that the transaction wrote.", &[Note::Aborted.id()]),
             Rule::noted(
                 "Abort every transaction that has read one of those versions.",
                 &[Note::AbortCascades.id()],

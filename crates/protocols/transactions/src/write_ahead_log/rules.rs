@@ -12,7 +12,7 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Lock all the accounts that it uses before it begins.",
+                "Before the transaction begins, lock all the accounts that it will use.",
                 &[Note::Begun.id()],
             ),
             Rule::noted(
@@ -40,12 +40,13 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::LogWritten.id()],
             ),
             Rule::noted(
-                "Confirm a transfer only now, when its commit record is on disk.",
+                "Confirm a transfer only when its commit record is on disk.",
                 &[Note::Committed.id()],
             )
             .flaws(&[Flaw::AcknowledgedEarly.id()]),
             Rule::noted(
-                "If the records include a checkpoint, start the next recovery from there.",
+                "If the records include a checkpoint, start the next recovery from that \
+                 checkpoint.",
                 &[Note::Checkpoint.id()],
             ),
         ],
@@ -61,8 +62,8 @@ pub const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::PageBeforeLog.id()]),
             Rule::noted(
-                "Write the page with the number of the last record that changed it, whether or not \
-                 that transaction has committed.",
+                "Write the page, even if its changes are not yet committed. Include the number of \
+                 the last log record that changed the page.",
                 &[Note::PageWritten.id()],
             ),
         ],
@@ -83,8 +84,8 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Analysed.id()],
             ),
             Rule::noted(
-                "Redo: skip a change if the record number on its page shows that the page already \
-                 includes it.",
+                "Redo: check the record number on the page, and skip any change that the page \
+                 already includes.",
                 &[Note::RedoSkipped.id()],
             )
             .flaws(&[Flaw::PageNumberIgnored.id()]),
@@ -93,8 +94,8 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Redone.id()],
             ),
             Rule::noted(
-                "Undo: roll back the changes of transactions without a commit record, in reverse \
-                 order.",
+                "Undo: for transactions that have no commit record, roll back the changes in \
+                 reverse order.",
                 &[Note::Undone.id()],
             ),
             Rule::noted("Take a checkpoint, and serve clients again.", &[Note::Recovered.id()]),
@@ -105,7 +106,7 @@ pub const RULES: &[RuleGroup] = &[
         source: "ARIES, §3",
         on: &[Trigger::Timer(Timer::Work.id())],
         rules: &[Rule::noted(
-            "Log the undo as well, so that the next recovery redoes it.",
+            "Log the undo as well, so that the next recovery repeats the undo.",
             &[Note::UndoLogged.id()],
         )
         .flaws(&[Flaw::UndoNotLogged.id()])],
