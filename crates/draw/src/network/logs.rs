@@ -40,8 +40,6 @@ struct Cursor {
 const CELL: f64 = 17.0;
 /// The least number of columns that are wide enough for values.
 const WIDE: u64 = 2;
-/// The greatest font size of values in narrow rows.
-const NARROW_SIZE: f64 = 13.0;
 
 impl Logs {
     /// The columns that fit: the end of the longest log. The newest are wide enough for values, and
@@ -124,20 +122,6 @@ impl Logs {
     }
 }
 
-/// The width that the log among some panels needs for all its values on a phone.
-pub(super) fn full_width(panels: &[Panel]) -> f64 {
-    let width = |cell: &Cell| {
-        badge_width(cell.generation, NARROW_SIZE + 3.0)
-            + text::width(&cell.label, NARROW_SIZE, true)
-            + 18.0
-    };
-    let of_log = |panel: &Panel| match panel {
-        Panel::Log { cells, .. } => Some(cells.iter().map(width).sum()),
-        _ => None,
-    };
-    panels.iter().find_map(of_log).unwrap_or(0.0)
-}
-
 /// The marks in the protocol's own picture of all logs, except the first of each row, which ends
 /// the settled entries.
 fn cursors(scene: &Scene) -> Vec<Cursor> {
@@ -175,7 +159,7 @@ fn cursor(cursor: &Cursor, rows: &Rows, logs: &Logs, height: f64) -> Element {
 /// The font size of values.
 fn size(rows: &Rows) -> f64 {
     // In narrow columns, a smaller font is better than omitting the values.
-    let most = if rows.right - rows.logs < 240.0 { NARROW_SIZE } else { 16.0 };
+    let most = if rows.right - rows.logs < 240.0 { 13.0 } else { 16.0 };
     between(rows.pitch * 0.25, SMALLEST, most)
 }
 

@@ -5,14 +5,14 @@
 
 use std::sync::Arc;
 
+use super::badge::badge_width;
 use super::card::{CardSize, Condition, Face, head_width, line_width, role_in_full};
 use super::lines::Fit;
-use super::logs;
-use crate::client;
 use crate::notices::Notices;
 use crate::scene::{Scene, slowed};
+use crate::{client, text};
 use interleave_model::types::{NodeId, Time};
-use interleave_model::view::{Board, Card, Cast, Panel, Pins, Tone};
+use interleave_model::view::{Board, Card, Cast, Cell, Panel, Pins, Tone};
 use interleave_scenario::staging::Staging;
 use interleave_scenario::thing::Part;
 use interleave_sim::action::Action;
@@ -183,7 +183,7 @@ impl Needs {
                 self.chips = self.chips.max(line_width(line, usize::MAX));
             }
             if self.insists {
-                self.log = self.log.max(logs::full_width(&run.node(node).view.panels));
+                self.log = self.log.max(log_width(&run.node(node).view.panels));
             }
             self.name = self.name.max(head_width(name, ""));
             self.role = self.role.max(head_width(name, &card.role));
@@ -275,6 +275,18 @@ impl Needs {
         let meant = self.pinned.iter().filter(|(node, _)| is_meant(*node));
         meant.map(|(_, face)| face.fit(size)).min().unwrap_or(Fit::Whole)
     }
+}
+
+/// The width that the log among some panels needs for all its values, in the type of a phone.
+fn log_width(panels: &[Panel]) -> f64 {
+    let width = |cell: &Cell| {
+        badge_width(cell.generation, 16.0) + text::width(&cell.label, 13.0, true) + 18.0
+    };
+    let of_log = |panel: &Panel| match panel {
+        Panel::Log { cells, .. } => Some(cells.iter().map(width).sum()),
+        _ => None,
+    };
+    panels.iter().find_map(of_log).unwrap_or(0.0)
 }
 
 /// The least height of a picture, and the one that it would like.

@@ -21,12 +21,12 @@ pub fn server_name(server: NodeId, servers: u32) -> Option<String> {
 
 /// The accounts on a server's card: those of its latest operation, and the books of a shop, or
 /// else all that it has.
-pub fn featured(server: NodeId, servers: u32, latest: Option<&BankOp>) -> Vec<Account> {
+pub fn featured(server: NodeId, servers: u32, latest: Option<&BankOp>, has_books: bool) -> Vec<Account> {
     let is_here = |account: &Account| home(*account, servers) == server;
     let touched = latest.into_iter().flat_map(BankOp::changes).map(|(account, _)| account);
     let mut accounts: Vec<Account> = touched.filter(is_here).collect();
 
-    let books = Account::all().filter(|account| !is_person(*account) && servers >= SHOP_SERVERS);
+    let books = Account::all().filter(|account| !is_person(*account) && has_books && servers >= SHOP_SERVERS);
     for account in books.filter(is_here) {
         if !accounts.contains(&account) {
             accounts.push(account);
@@ -98,7 +98,7 @@ mod tests {
     #[test]
     fn a_card_shows_the_accounts_of_the_latest_operation_first() {
         let shown = |servers, latest: Option<BankOp>| -> Vec<String> {
-            let accounts = featured(NodeId(1), servers, latest.as_ref()).into_iter();
+            let accounts = featured(NodeId(1), servers, latest.as_ref(), true).into_iter();
             accounts.map(|account| balance(account, account.opening())).collect()
         };
         let (alice, bob) = (Account(0), Account(1));

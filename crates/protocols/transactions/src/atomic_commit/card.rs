@@ -4,7 +4,6 @@ use super::state::{Coordinated, Id, Joined, Outcome, Phase, Proposal, Stage, Sta
 use super::view::ended;
 use super::{AtomicCommit, COORDINATOR, Timer, Variant, verb};
 use crate::bank_words;
-use interleave_blocks::accounts::is_person;
 use interleave_model::spec::{Account, BankOp};
 use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
 use interleave_sim::protocol::Servers;
@@ -122,10 +121,8 @@ pub fn participant(state: &State, servers: &All<'_>) -> Card {
         (None, None) => ("", Tone::Following),
     };
 
-    let mut accounts = bank_words::featured(state.me, count, task.map(|task| &task.op));
-    if is_about_money(servers) {
-        accounts.retain(|account| is_person(*account));
-    }
+    let latest = task.map(|task| &task.op);
+    let accounts = bank_words::featured(state.me, count, latest, !is_about_money(servers));
     let chip = |account: Account| {
         let tone = if state.lock(account, count).is_some() { Tone::Trying } else { Tone::Settled };
         Chip::new(bank_words::balance(account, state.live.balance(account)), tone)

@@ -50,7 +50,7 @@ pub fn orchestrator(protocol: &Saga, servers: &Servers<'_, Saga>) -> Card {
 /// A service, with its accounts and its latest step.
 pub fn service(state: &State, servers: u32) -> Card {
     let task = state.touched.as_deref();
-    let accounts = bank_words::featured(state.me, servers, task.map(|task| &task.op));
+    let accounts = bank_words::featured(state.me, servers, task.map(|task| &task.op), true);
     let chips = accounts.iter().map(|&account| {
         let tone = if state.surplus(account) == 0 { Tone::Settled } else { Tone::Violated };
         Chip::new(bank_words::balance(account, state.balance(account)), tone)
