@@ -303,7 +303,7 @@ pub const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::noted("Process the records in order.", &[Note::Handled.id()]),
             Rule::noted(
-                "Before or after processing, save the offset that follows the batch.",
+                "Before or after processing, save the first offset after the batch.",
                 &[Note::Committing.id()],
             )
             .flaws(&[Flaw::CommitFetched.id()]),
@@ -329,8 +329,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Begin a rebalance if a consumer joins or leaves, a session expires or the offsets \
-                 are rewound.",
+                "Begin a rebalance if a consumer joins or leaves, if a session expires, or if the \
+                 offsets are rewound.",
                 &[Note::Joined.id(), Note::Left.id(), Note::Expired.id(), Note::Replayed.id()],
             ),
             Rule::sends("Answer each heartbeat with a request to rejoin.", "Rejoin"),
@@ -344,7 +344,7 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Assigned.id()],
             ),
             Rule::noted(
-                "Consumer: read each partition from its saved offset.",
+                "Consumer: read each partition, starting at the saved offset.",
                 &[Note::Resumed.id()],
             ),
         ],

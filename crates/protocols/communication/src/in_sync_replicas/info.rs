@@ -327,8 +327,8 @@ pub const RULES: &[RuleGroup] = &[
                 "AlterPartition",
             ),
             Rule::noted(
-                "Advance the high watermark to the end of the shortest log among the replicas that \
-                 are in sync or keeping up.",
+                "Find the shortest log among the replicas that are in sync or keeping up. Advance \
+                 the high watermark to the end of that log.",
                 &[Note::Committed.id()],
             )
             .flaws(&[Flaw::ShrinkAlone.id()]),
@@ -337,7 +337,7 @@ pub const RULES: &[RuleGroup] = &[
                 "Produced",
             ),
             Rule::sends(
-                "Send followers all records, but send the consumer only committed records.",
+                "Send all records to the followers, but only committed records to the consumer.",
                 "Records",
             )
             .flaws(&[Flaw::ReadAboveWatermark.id()]),
@@ -354,8 +354,8 @@ pub const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::TruncateToWatermark.id()]),
             Rule::noted(
-                "If the logs diverge, the leader names an epoch. Truncate your log to where that \
-                 epoch ends in your log or the leader's, whichever is earlier, and fetch again.",
+                "If the logs diverge, the leader names an epoch. Find where that epoch ends in \
+                 each of the two logs. Truncate your log at the earlier position, and fetch again.",
                 &[Note::Truncated.id()],
             )
             .flaws(&[Flaw::TruncateOnce.id()]),
@@ -371,8 +371,8 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Expired.id(), Note::Distrusted.id()],
             ),
             Rule::noted(
-                "Elect a replica that has all committed records. This includes a replica whose \
-                 removal left too few replicas in sync.",
+                "Elect a replica that has all committed records. A removed replica also qualifies \
+                 if its removal left too few replicas in sync.",
                 &[Note::Elected.id()],
             )
             .flaws(&[Flaw::NoEligibleReplicas.id()]),

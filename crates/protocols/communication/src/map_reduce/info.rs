@@ -203,11 +203,11 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Assign it a pending task: map tasks first, then reduce tasks.",
+                "Give the worker a pending task: map tasks first, then reduce tasks.",
                 &[Note::Assigned.id()],
             ),
             Rule::noted(
-                "If no task is pending, assign it a backup copy of a slow task.",
+                "If no task is pending, give the worker a backup copy of a slow task.",
                 &[Note::Backup.id()],
             ),
         ],
@@ -222,7 +222,8 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Mapped.id()],
             ),
             Rule::sends(
-                "Shuffle: hash each pair's word to choose a reduce task, and send the pair there.",
+                "Shuffle: hash the word in each pair to choose a reduce task, and send the pair to \
+                 that task.",
                 "Pairs",
             ),
             Rule::sends(
@@ -241,7 +242,10 @@ pub const RULES: &[RuleGroup] = &[
         source: FAILURES,
         on: &[Trigger::Timer(Timer::Timeout.id()), Trigger::Message("Status")],
         rules: &[
-            Rule::noted("Reschedule the task that it was running.", &[Note::WorkerFailed.id()]),
+            Rule::noted(
+                "Reschedule the task that the worker was running.",
+                &[Note::WorkerFailed.id()],
+            ),
             Rule::noted(
                 "Reschedule its finished map tasks too, but not its finished reduce tasks.",
                 &[Note::MapLost.id()],

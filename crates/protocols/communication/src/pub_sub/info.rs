@@ -223,8 +223,8 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::SessionCleaned.id()],
             ),
             Rule::noted(
-                "Resend the unacknowledged packet. This is the only time that it is resent, and \
-                 later messages wait behind it.",
+                "Resend the unacknowledged packet. Packets are resent at no other time. Later \
+                 messages wait behind this packet.",
                 &[Note::Resent.id()],
             )
             .flaws(&[Flaw::RequeuedAtBack.id()]),
@@ -235,7 +235,7 @@ pub const RULES: &[RuleGroup] = &[
         source: "MQTT 3.1.1, §3.8.4 and §4.1",
         on: &[Trigger::Message("Subscribe")],
         rules: &[Rule::sends(
-            "Store its topic filters in the session on disk, and acknowledge the subscription.",
+            "Store the topic filters in the session on disk, and acknowledge the subscription.",
             "SubAck",
         )
         .flaws(&[Flaw::SessionsInMemory.id()])],
@@ -253,8 +253,8 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Recognized.id()],
             ),
             Rule::noted(
-                "Broker: queue a copy for each matching subscriber, at the QoS of the message or \
-                 of the subscription, whichever is lower.",
+                "Broker: queue a copy for each matching subscriber. Use the message's QoS or the \
+                 subscription's QoS, whichever is lower.",
                 &[Note::Routed.id()],
             ),
             Rule::noted(

@@ -226,12 +226,12 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Ack")],
         rules: &[
             Rule::noted(
-                "Discard your copies of the messages that it covers.",
+                "Discard your copies of the acknowledged messages.",
                 &[Note::Acknowledged.id()],
             ),
             Rule::noted(
-                "If it acknowledges a message that was sent only once, set the timeout to the mean \
-                 round-trip time plus four times its variation.",
+                "If the acknowledged message was sent only once, update the timeout. Use the mean \
+                 round-trip time plus four times the round-trip variation.",
                 &[Note::Measured.id()],
             ),
             Rule::noted("After a timeout, resend the next missing message.", &[Note::NextGap.id()]),

@@ -104,7 +104,7 @@ pub const RULES: &[RuleGroup] = &[
         when: "When North decides to attack",
         source: SOURCE,
         on: &[Trigger::Command("order")],
-        rules: &[Rule::sends("Send the order to attack, with the time of dawn.", "Order")],
+        rules: &[Rule::sends("Send the order to attack, and include the time of dawn.", "Order")],
     },
     RuleGroup {
         when: "When a new message arrives before dawn",

@@ -265,7 +265,7 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Delete")],
         rules: &[
             Rule::noted(
-                "Ignore the request if the job has since been handed out again.",
+                "Ignore the request if the job has been handed out again in the meantime.",
                 &[Note::StaleHandle.id()],
             ),
             Rule::noted("Otherwise delete the job.", &[Note::Deleted.id()]),

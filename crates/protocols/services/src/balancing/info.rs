@@ -196,10 +196,11 @@ pub const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::noted("If all servers are drained, refuse the request.", &[Note::NoServer.id()]),
             Rule::sends(
-                "Pick a server according to the policy: the next in turn, a random one, the least \
-                 busy of all, the less busy of two, or the one with the highest hash of key and \
-                 server. With weights, each server gains credit equal to its weight; the server \
-                 with the most credit is picked, and its credit drops by the sum of all weights.",
+                "Pick a server by the policy: the next in turn, a random one, the least busy of \
+                 all, or the less busy of two. With hashing, hash the key with each server, and \
+                 pick the server with the highest hash. With weights, add each server's weight to \
+                 its credit. Pick the server with the most credit, and subtract the sum of all \
+                 weights from that credit.",
                 "Call",
             )
             .flaws(&[Flaw::CreditReset.id(), Flaw::HashModN.id()]),
@@ -232,8 +233,10 @@ pub const RULES: &[RuleGroup] = &[
         when: "When a server takes too long",
         source: UPSTREAM,
         on: &[Trigger::Timer(Timer::Upstream.id())],
-        rules: &[Rule::always("Close the connection, and stop counting it.")
-            .flaws(&[Flaw::CountLeaks.id()])],
+        rules: &[Rule::always(
+            "Close the connection, and remove it from the server's connection count.",
+        )
+        .flaws(&[Flaw::CountLeaks.id()])],
     },
 ];
 

@@ -236,7 +236,7 @@ pub const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::sends("Ask the cache.", "Get"),
             Rule::noted(
-                "With coalescing and without a lease, share a query that is already in progress.",
+                "With coalescing, if you have no lease, share a query that is already in progress.",
                 &[Note::QueryShared.id()],
             )
             .flaws(&[Flaw::LeaseSharesQuery.id()]),
@@ -290,7 +290,8 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::FillRefused.id()],
             ),
             Rule::noted(
-                "On a delete, or a put without a valid lease, drop the copy and cancel the lease.",
+                "Drop the copy and cancel the lease if a delete arrives, or if a put arrives \
+                 without a valid lease.",
                 &[Note::Deleted.id()],
             )
             .flaws(&[Flaw::LeaseSurvivesWrite.id()]),

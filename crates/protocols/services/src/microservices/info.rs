@@ -167,17 +167,18 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "With bulkheads, hold a permit until the call ends. Fail at once if none is free.",
+                "With bulkheads, hold a permit until the call ends. Fail at once if no permit is \
+                 free.",
                 &[Note::BulkheadFull.id()],
             )
             .flaws(&[Flaw::PermitLeaked.id()]),
             Rule::noted(
-                "If the breaker is open, fail at once. After its cooldown, send a few trial calls.",
+                "If the breaker is open, fail at once. After the cooldown, send a few trial calls.",
                 &[Note::FailedFast.id(), Note::Trial.id()],
             ),
             Rule::sends(
-                "Call the service, and keep the worker occupied while it waits. With deadlines, \
-                 allow the call only the remaining time.",
+                "Call the service, and keep the worker occupied until the call ends. With \
+                 deadlines, limit the call to the remaining time.",
                 "Call",
             )
             .flaws(&[Flaw::DeadlineNotPassedOn.id()]),
@@ -222,7 +223,10 @@ pub const RULES: &[RuleGroup] = &[
         source: "Site Reliability Engineering, chapter 22",
         on: &[Trigger::Any],
         rules: &[
-            Rule::sends("Answer, and give the worker the oldest waiting call.", "Answer"),
+            Rule::sends(
+                "Send the answer, and give the oldest waiting call to the worker.",
+                "Answer",
+            ),
             Rule::noted(
                 "With deadlines, drop any calls that cannot finish in time.",
                 &[Note::Dropped.id()],

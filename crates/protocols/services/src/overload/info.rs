@@ -183,7 +183,10 @@ pub const RULES: &[RuleGroup] = &[
                 "After the breaker's cooldown, let only a few trial calls through.",
                 &[Note::Trial.id()],
             ),
-            Rule::sends("Send an attempt, and wait for the answer until the timeout.", "Call"),
+            Rule::sends(
+                "Send the call, and wait until the answer arrives or the timeout expires.",
+                "Call",
+            ),
         ],
     },
     RuleGroup {
@@ -213,7 +216,7 @@ pub const RULES: &[RuleGroup] = &[
         source: "Site Reliability Engineering, chapter 22",
         on: &[Trigger::Timer(Timer::Work.id())],
         rules: &[
-            Rule::sends("Answer, and take the oldest waiting call.", "Answer"),
+            Rule::sends("Send the answer, and take the oldest waiting call.", "Answer"),
             Rule::noted(
                 "With deadlines, drop any calls that cannot finish in time.",
                 &[Note::Dropped.id()],

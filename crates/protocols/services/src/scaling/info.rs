@@ -146,7 +146,7 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Call"), Trigger::Timer(Timer::Serial.id())],
         rules: &[
             Rule::sends(
-                "Queue it behind the current request, or refuse it if the queue is full.",
+                "Queue the new request behind the current one, or refuse it if the queue is full.",
                 "Error",
             ),
             Rule::sends(

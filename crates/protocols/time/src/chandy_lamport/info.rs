@@ -105,7 +105,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Message("Marker")],
         rules: &[
             Rule::noted(
-                "Stop recording the channel on which it arrived.",
+                "Stop recording the channel on which the marker arrived.",
                 &[Note::ChannelClosed.id()],
             ),
             Rule::noted(

@@ -135,12 +135,13 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Read from a snapshot. At repeatable read and above, keep the first snapshot for \
-                 the whole transaction.",
+                "Read from a snapshot. At the repeatable read level and above, keep the first \
+                 snapshot for the whole transaction.",
                 &[Note::Read.id()],
             ),
             Rule::noted(
-                "Lock each row to be changed, and add a version. InnoDB can lock gaps too.",
+                "Lock each row that the query changes, and add a new version of the row. InnoDB \
+                 can also lock the gaps between rows.",
                 &[Note::Write.id()],
             ),
             Rule::noted(
