@@ -177,12 +177,6 @@ fn check_storage(with_code: bool) -> usize {
             assert_eq!(Some(results.score()), grade(&results), "{id}");
             assert!(results.score() + saved.reopened().len() >= stored.score(), "{id}: no notice");
             reopened += saved.reopened().len();
-            eprintln!(
-                "COUNT {id} {} {} {}",
-                stored.score(),
-                results.score(),
-                saved.reopened().len()
-            );
         }
 
         let seen = editions::find(&old.results.fingerprint).expect(id).lesson().expect(id);
