@@ -273,9 +273,16 @@ impl Places {
         let size = size.unwrap_or(CardSize::new(width, 0));
         self.cards = Some([size, client_size(CardSize { stacked: false, ..size }, needs)]);
 
+        // In a lesson, one client more sends no server to the other side.
+        let own = (self.names.servers as usize).div_ceil(2);
+        let keeps_sides = needs.is_steady && self.nodes.len() - own <= in_column;
+        let left = if keeps_sides { own } else { in_column };
         for (nth, place) in self.nodes.iter_mut().enumerate() {
-            let x = if nth < in_column { width / 2.0 } else { area.width - width / 2.0 };
-            *place = area.at.moved(x, pitch * ((nth % in_column) as f64 + 0.5));
+            let (x, row) = match nth < left {
+                true => (width / 2.0, nth),
+                false => (area.width - width / 2.0, nth - left),
+            };
+            *place = area.at.moved(x, pitch * (row as f64 + 0.5));
         }
         self.middle =
             Some(area.inset([width + MARGIN, -MARGIN / 2.0, width + MARGIN, -MARGIN / 2.0]));
