@@ -41,7 +41,8 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::DecideOnOne.id()]),
             Rule::noted(
-                "Otherwise, if any proposal has a value, adopt that value as your estimate.",
+                "Otherwise, if any proposal has a value other than “?”, adopt that value as your \
+                 estimate.",
                 &[Note::Adopted.id()],
             )
             .flaws(&[Flaw::ProposalIgnored.id()]),

@@ -31,7 +31,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             Rule::noted("Otherwise, store the promise on disk.", &[Note::Promised.id()])
                 .flaws(&[Flaw::PromiseForgotten.id()]),
             Rule::sends(
-                "Reply with a Promise that reports every command that you have accepted.",
+                "Reply with a Promise. In it, list every command that you have accepted.",
                 "Promise",
             ),
         ],
@@ -46,7 +46,7 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::StaleReplyIgnored.id(), Note::LatePromiseIgnored.id()],
             ),
             Rule::noted(
-                "Become the leader only once a quorum, by default a majority, has promised.",
+                "Become the leader only after a quorum (by default, a majority) has promised.",
                 &[Note::BecameLeader.id()],
             )
             .flaws(&[Flaw::QuorumTooSmall.id()]),
@@ -71,7 +71,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::RequestRedirected.id()],
             ),
             Rule::noted(
-                "Do not propose a duplicate request. Answer it with the result of the original.",
+                "If the request is a duplicate, do not propose it again. Reply with the result of \
+                 the original request.",
                 &[Note::RequestPending.id(), Note::DuplicateRequestSuppressed.id()],
             )
             .flaws(&[Flaw::ApplyTwice.id()]),
@@ -80,8 +81,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::RequestQueued.id()],
             ),
             Rule::noted(
-                "Send an Accept for the request in the next free slot. Never change an earlier \
-                 proposal.",
+                "Put the request in the next free slot, and send an Accept. Never change an \
+                 earlier proposal.",
                 &[Note::RequestProposed.id()],
             )
             .flaws(&[Flaw::ProposalChanged.id()]),
@@ -105,7 +106,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Accepted")],
         rules: &[
             Rule::noted(
-                "Ignore it if it belongs to another ballot.",
+                "Ignore the reply if it belongs to another ballot.",
                 &[Note::StaleReplyIgnored.id()],
             ),
             Rule::noted(
@@ -143,8 +144,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::unless("Restart the election timer.", &[Note::Refused.id()]),
             Rule::noted(
-                "Look at the commands that you accepted in the leader's ballot, and learn which of \
-                 them are now chosen.",
+                "If the leader reports that a slot is chosen, and you accepted its command in the \
+                 leader's ballot, record that command as chosen.",
                 &[Note::ChosenLearned.id()],
             ),
             Rule::noted(

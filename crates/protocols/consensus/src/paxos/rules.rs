@@ -50,7 +50,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::PromiseForgotten.id()]),
             Rule::sends(
-                "Reply with a Promise that reports the last value that you accepted.",
+                "Reply with a Promise. In it, report the last value that you accepted.",
                 "Promise",
             ),
         ],
@@ -65,22 +65,23 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::LateAnswerIgnored.id()],
             ),
             Rule::unless(
-                "Count the Promise. Continue only once a quorum, by default a majority, has \
+                "Count the Promise. Continue only after a quorum (by default, a majority) has \
                  promised.",
                 &[Note::LateAnswerIgnored.id()],
             )
             .flaws(&[Flaw::QuorumTooSmall.id()]),
             Rule::noted(
-                "If the promises report accepted values, use the value with the highest ballot.",
+                "If the promises report any accepted values, use the value with the highest \
+                 ballot.",
                 &[Note::ValueAdopted.id()],
             )
             .flaws(&[Flaw::AcceptedValueIgnored.id(), Flaw::AnyValueAdopted.id()]),
             Rule::noted(
-                "If the promises report no value, use your client's value.",
+                "If no promise reports a value, use your client's value.",
                 &[Note::ValueFree.id()],
             ),
             Rule::noted(
-                "If no client has given you a value either, propose nothing.",
+                "If you have no value from a promise or from a client, propose nothing.",
                 &[Note::NothingToPropose.id()],
             )
             .flaws(&[Flaw::ValueInvented.id()]),

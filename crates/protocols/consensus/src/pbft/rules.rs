@@ -12,7 +12,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::sends("Send a request to the primary.", "Submit"),
             Rule::noted(
-                "Accept an answer only if f + 1 replicas give the same answer.",
+                "Accept an answer only if f + 1 replicas agree on it.",
                 &[Note::AnswerAccepted.id()],
             )
             .flaws(&[Flaw::FirstReplyTrusted.id()]),
@@ -76,8 +76,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         ],
         rules: &[
             Rule::noted(
-                "When the view timer fires, send a ViewChange for the next view, with proof of the \
-                 requests that you have prepared.",
+                "When the view timer fires, send a ViewChange for the next view. Include proof of \
+                 each request that you have prepared.",
                 &[Note::PrimarySuspected.id()],
             ),
             Rule::noted(
@@ -95,7 +95,8 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::PreparedForgotten.id()]),
             Rule::noted(
-                "As a backup, reject a NewView that does not follow from the ViewChange messages.",
+                "As a backup, check the NewView against the ViewChange messages. Reject the \
+                 NewView if it does not match them.",
                 &[Note::NewViewRejected.id()],
             )
             .flaws(&[Flaw::NewViewUnchecked.id()]),

@@ -72,7 +72,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("RequestVoteReply")],
         rules: &[
             Rule::noted(
-                "Ignore it if that election is over.",
+                "Ignore the vote if its election is already over.",
                 &[Note::StaleReplyIgnored.id(), Note::LateVoteIgnored.id()],
             ),
             Rule::noted("Count each voter once.", &[Note::VoteCounted.id()]),
@@ -103,7 +103,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::RequestRedirected.id()],
             ),
             Rule::noted(
-                "Do not append a duplicate request. Answer it with the result of the original.",
+                "If the request is a duplicate, do not append it again. Reply with the result of \
+                 the original request.",
                 &[Note::RequestPending.id(), Note::DuplicateRequestSuppressed.id()],
             )
             .flaws(&[Flaw::ApplyTwice.id()]),
@@ -123,8 +124,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "§5.2, §5.3",
         on: &[Trigger::Timer(Timer::Heartbeat.id())],
         rules: &[Rule::sends(
-            "Send each follower an AppendEntries with the entries that the follower is missing. If \
-             it is missing none, send an empty AppendEntries as a heartbeat.",
+            "Send each follower an AppendEntries with the entries that it is missing. If a \
+             follower is up to date, send an empty AppendEntries as a heartbeat.",
             "AppendEntries",
         )],
     },
@@ -161,8 +162,8 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::CommitWithoutMinimum.id()]),
             Rule::noted(
-                "If you already have all the entries in the message, keep the entries that follow \
-                 them.",
+                "If your log already contains all the entries in the message, do not delete any \
+                 later entries.",
                 &[Note::EntriesKnown.id()],
             )
             .flaws(&[Flaw::LateAppendTruncates.id()]),
@@ -195,7 +196,7 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::Committed.id()],
             ),
             Rule::noted(
-                "Never commit an entry from an earlier term by counting replicas.",
+                "Never commit an entry from an earlier term just because a majority has stored it.",
                 &[Note::CommitWithheld.id()],
             )
             .flaws(&[Flaw::CommitOldTerm.id()]),
@@ -248,14 +249,14 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Allow a change only when the previous change is committed and you have committed \
-                 an entry from your term.",
+                "Allow a new change only after the previous change is committed. You must also \
+                 have committed an entry from your own term.",
                 &[Note::CommandRefused.id()],
             )
             .flaws(&[Flaw::ChangeBeforeCommit.id()]),
             Rule::noted(
-                "Add or remove one voter at a time. Otherwise, require both a majority of the old \
-                 voters and a majority of the new voters.",
+                "Add or remove one voter at a time, or use a joint configuration, which requires \
+                 separate majorities of the old voters and the new voters.",
                 &[Note::ConfigurationAppended.id()],
             )
             .flaws(&[Flaw::DirectSwitch.id()]),
@@ -279,8 +280,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::PollStarted.id()],
             ),
             Rule::noted(
-                "Say yes only if the candidate's log is up to date and you have not recently heard \
-                 from a leader.",
+                "Grant a PreVote only if the candidate's log is up to date and you have not \
+                 recently heard from a leader.",
                 &[Note::PreVoteGranted.id(), Note::PreVoteRefused.id()],
             ),
             Rule::noted(
@@ -300,8 +301,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::sends(
-                "Stop accepting requests. Once the successor has your whole log, send it a \
-                 TimeoutNow message, which makes it start an election.",
+                "Stop accepting requests. Once your successor has your whole log, send it a \
+                 TimeoutNow message. The successor then starts an election.",
                 "TimeoutNow",
             ),
             Rule::noted(
@@ -321,7 +322,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::LocalRead.id()]),
             Rule::noted(
-                "Answer when a majority has replied to that round, or to a later one.",
+                "Answer the read once a majority has replied to that round or a later round.",
                 &[Note::ReadConfirmed.id()],
             )
             .flaws(&[Flaw::LateReplyConfirms.id()]),
@@ -333,7 +334,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             .flaws(&[Flaw::LeaseIgnoresDrift.id()]),
             Rule::sends("As a follower, ask the leader for its commitIndex.", "ReadIndex"),
             Rule::noted(
-                "Answer once you have applied the log up to that index.",
+                "Answer the read once you have applied the log up to that index.",
                 &[Note::FollowerRead.id()],
             ),
             Rule::noted("If stale reads are allowed, answer at once.", &[Note::StaleRead.id()]),

@@ -33,8 +33,8 @@ pub(super) const RULES: &[RuleGroup] = &[
             ),
             Rule::noted("If a majority votes for you, begin discovery.", &[Note::Elected.id()]),
             Rule::noted(
-                "If another server has won, send it FollowerInfo with the last epoch that you \
-                 promised.",
+                "If another server has won, send it a FollowerInfo message with the last epoch \
+                 that you promised.",
                 &[Note::LeaderRecognized.id()],
             ),
         ],
@@ -50,19 +50,19 @@ pub(super) const RULES: &[RuleGroup] = &[
         ],
         rules: &[
             Rule::noted(
-                "When a majority has connected, send NewEpoch. Its epoch must be later than any \
-                 epoch that those servers have promised.",
+                "When a majority of servers has connected, propose an epoch in a NewEpoch message. \
+                 This epoch must be later than any that those servers have promised.",
                 &[Note::EpochProposed.id()],
             ),
             Rule::noted(
-                "If the proposed epoch is later than the last one that you promised, store your \
-                 promise on disk, and report your history in AckEpoch.",
+                "If the proposed epoch is later than the last epoch that you promised, store a new \
+                 promise on disk. Then report your history in an AckEpoch message.",
                 &[Note::EpochPromised.id()],
             )
             .flaws(&[Flaw::EpochForgotten.id()]),
             Rule::noted(
-                "Once a majority has promised, adopt the history with the latest epoch. Break ties \
-                 by the highest zxid.",
+                "Once a majority has promised, adopt the history with the latest epoch. In a tie, \
+                 choose the history with the highest zxid.",
                 &[Note::HistorySelected.id()],
             )
             .flaws(&[Flaw::RankByZxid.id()]),

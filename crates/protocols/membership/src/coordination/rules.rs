@@ -62,7 +62,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "ZooKeeper Recipes and Solutions: recoverable errors and the GUID",
         on: &[Trigger::Timer(Timer::Again.id())],
         rules: &[Rule::always(
-            "Ask again. But before you repeat a create request, check the list: your node may \
+            "Ask again. But before you try to create your node again, check the list: the node may \
              already exist.",
         )
         .flaws(&[Flaw::OwnNodeUnknown.id()])],
@@ -121,7 +121,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::noted("End the client's session.", &[Note::SessionOver.id()]),
             Rule::noted(
-                "Delete the client's nodes, and notify the clients that are watching them.",
+                "Delete the client's nodes, and notify the clients that are watching those nodes.",
                 &[Note::Woken.id()],
             )
             .flaws(&[Flaw::NodesStay.id()]),

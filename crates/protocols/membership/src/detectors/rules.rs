@@ -27,8 +27,8 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::OldHeartbeatsCount.id()]),
             Rule::unless(
-                "Otherwise record the interval since the previous heartbeat, and start timing the \
-                 silence again.",
+                "Otherwise record the interval since the previous heartbeat, and restart the \
+                 silence timer.",
                 &[Note::OldHeartbeat.id()],
             ),
             Rule::noted(
@@ -44,7 +44,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Timer(Timer::Silence.id()), Trigger::Message("Heartbeat")],
         rules: &[Rule::noted(
             "Suspect the server after a fixed timeout. With φ accrual, suspect it when its silence \
-             is unusually long compared with the recorded intervals.",
+             is unusually long compared with past intervals between heartbeats.",
             &[Note::Suspected.id()],
         )],
     },

@@ -61,8 +61,8 @@ pub(super) const RULES: &[RuleGroup] = &[
             Rule::noted("Discard a number that is lower than yours.", &[Note::Stopped.id()])
                 .flaws(&[Flaw::SmallerPassedOn.id()]),
             Rule::noted(
-                "Send your own number in place of the lower one, unless you are already taking \
-                 part in the election.",
+                "After discarding a lower number, send your own number, unless you are already \
+                 taking part in the election.",
                 &[Note::Election.id()],
             ),
             Rule::noted(

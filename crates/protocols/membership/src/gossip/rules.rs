@@ -9,7 +9,10 @@ pub(super) const RULES: &[RuleGroup] = &[
         when: "When a server publishes news",
         source: "Demers et al. 1987, section 1.1",
         on: &[Trigger::Command("publish")],
-        rules: &[Rule::noted("Store it with the next version number.", &[Note::Published.id()])],
+        rules: &[Rule::noted(
+            "Store the news with the next version number.",
+            &[Note::Published.id()],
+        )],
     },
     RuleGroup {
         when: "Push: when a round begins",
@@ -48,7 +51,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             Trigger::Message("Rumour"),
         ],
         rules: &[Rule::noted(
-            "Keep it only if its version is newer than the version that you have.",
+            "Keep the news only if its version is newer than yours.",
             &[Note::Learned.id(), Note::LearnedWithdrawn.id()],
         )
         .flaws(&[Flaw::VersionsIgnored.id()])],

@@ -23,8 +23,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 "Read",
             ),
             Rule::sends(
-                "Write the new value, together with your token. If you check your clock and find \
-                 that your lease has expired, give up.",
+                "Write the new value, sending your token with the request. If you check your clock \
+                 first and find that your lease has expired, do not write.",
                 "Write",
             ),
             Rule::noted(
@@ -55,8 +55,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::LeaseOver.id()],
             ),
             Rule::noted(
-                "If the lock is free, grant it to the next worker as a lease. Use a higher token \
-                 than last time.",
+                "If the lock is free, grant it to the next worker as a lease. Give each new lease \
+                 a higher token.",
                 &[Note::Granted.id()],
             ),
         ],
@@ -67,7 +67,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Read"), Trigger::Message("Write")],
         rules: &[
             Rule::noted(
-                "Refuse a token that is lower than the highest token seen so far.",
+                "Refuse the request if its token is lower than the highest token seen so far.",
                 &[Note::Refused.id()],
             )
             .flaws(&[Flaw::TokensIgnored.id()]),
@@ -91,7 +91,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::TokensRepeat.id()]),
             Rule::noted(
-                "If a lease is stored on disk, treat it as valid for its full duration.",
+                "If a lease is stored on disk, restart the lease with its full duration.",
                 &[Note::LeaseResumed.id()],
             )
             .flaws(&[Flaw::LeaseForgotten.id()]),

@@ -27,12 +27,12 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Copy")],
         rules: &[
             Rule::sends(
-                "Adopt and acknowledge it, unless it is older than your own history.",
+                "Adopt and acknowledge the copy, unless it is older than your own history.",
                 "Copied",
             ),
             Rule::noted(
-                "If you were outdated, become the standby once the other server again waits for \
-                 you on each write.",
+                "If your files were outdated, become the standby once the active server has \
+                 stopped finishing writes without you.",
                 &[Note::BackInStep.id()],
             ),
         ],
@@ -68,7 +68,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         ],
     },
     RuleGroup {
-        when: "Witness: when its answer arrives",
+        when: "Witness: when a server gets the witness’s answer",
         source: "Lamport, Malkhi, Zhou 2009",
         on: &[Trigger::Message("Config")],
         rules: &[
@@ -85,7 +85,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("SwitchOff"), Trigger::Message("Off")],
         rules: &[
             Rule::noted(
-                "As the power switch, turn the other server off, and confirm that it is off.",
+                "As the power switch, turn off the server that did not send the order. Then \
+                 confirm that it is off.",
                 &[Note::SwitchedOff.id()],
             ),
             Rule::noted(
@@ -111,12 +112,13 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Copied"), Trigger::Message("Config"), Trigger::Message("Hello")],
         rules: &[
             Rule::sends(
-                "If there is a witness, tell it that writes should need both servers again.",
+                "If there is a witness, ask it to record that both servers must store each write \
+                 from now on.",
                 "Ask",
             ),
             Rule::noted(
-                "If your history contains every finished write, act as the active server. Wait for \
-                 the other server on each write.",
+                "If your history contains every finished write, act as the active server. Finish a \
+                 new write only after the other server has stored it.",
                 &[Note::Active.id()],
             ),
         ],

@@ -11,8 +11,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Timer(Timer::Period.id())],
         rules: &[
             Rule::noted(
-                "If the last probe got no answer at all, suspect the member that you probed, but \
-                 do not declare it dead yet.",
+                "If the last probe got no answer at all, suspect the member that you probed. Do \
+                 not declare that member dead yet.",
                 &[Note::Suspected.id()],
             )
             .flaws(&[Flaw::NoSuspicion.id()]),
@@ -46,7 +46,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 "Ack",
             ),
             Rule::noted(
-                "Accept an answer forwarded by another member as proof that the target is running.",
+                "If another member forwards an answer to you, treat it as proof that the target is \
+                 running.",
                 &[Note::ReachedByOthers.id()],
             ),
         ],
@@ -57,14 +58,14 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Ping"), Trigger::Message("PingReq"), Trigger::Message("Ack")],
         rules: &[
             Rule::noted(
-                "Accept the news only if its incarnation number shows that it is newer than what \
-                 you know. Then piggyback the news on your next messages.",
+                "Accept the news only if it is newer than what you know, judging by the \
+                 incarnation number. Then piggyback the news on your next messages.",
                 &[Note::Suspected.id(), Note::DeclaredDead.id(), Note::AliveAgain.id()],
             )
             .flaws(&[Flaw::IncarnationsIgnored.id()]),
             Rule::noted(
-                "If another member has the same suspicion, give the suspect less time to refute \
-                 the suspicion.",
+                "If another member confirms your suspicion, give the suspect less time to refute \
+                 it.",
                 &[Note::Confirmed.id()],
             ),
             Rule::noted(

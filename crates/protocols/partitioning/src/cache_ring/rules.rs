@@ -36,7 +36,7 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Added.id(), Note::Removed.id()],
             ),
             Rule::noted("Take a cache off the ring if it does not answer.", &[Note::Ejected.id()]),
-            Rule::noted("Put the cache back after a while.", &[Note::Rejoined.id()]),
+            Rule::noted("After a while, put that cache back on the ring.", &[Note::Rejoined.id()]),
         ],
     },
 ];

@@ -15,8 +15,8 @@ pub const RULES: &[RuleGroup] = &[
         ],
         rules: &[
             Rule::noted(
-                "Of the peers that you know, ask the one that comes closest before the key. If \
-                 there is a central index, ask the index instead.",
+                "Ask the known peer that most closely precedes the key. If there is a central \
+                 index, ask the index instead.",
                 &[Note::Hop.id()],
             ),
             Rule::noted(
@@ -31,8 +31,8 @@ pub const RULES: &[RuleGroup] = &[
         source: "Chord, §4.2 and §4.3",
         on: &[Trigger::Message("FindSuccessor")],
         rules: &[Rule::sends(
-            "If the key lies after you but not after your successor, reply with your successor. \
-             Otherwise reply with the finger that comes closest before the key.",
+            "If the key lies between you (exclusive) and your successor (inclusive), reply with \
+             your successor. Otherwise reply with the finger that most closely precedes the key.",
             "NextHop",
         )
         .flaws(&[Flaw::OpenInterval.id()])],
@@ -61,15 +61,15 @@ pub const RULES: &[RuleGroup] = &[
                 "GetNeighbours",
             ),
             Rule::noted(
-                "If that predecessor answers, and lies between you and your successor, make it \
-                 your new successor.",
+                "If the named peer lies between you and your successor, and is reachable, make \
+                 that peer your new successor.",
                 &[Note::SuccessorChanged.id()],
             )
             .flaws(&[Flaw::AnySuccessor.id()]),
             Rule::sends("Announce yourself to your successor.", "Notify"),
             Rule::noted(
-                "When a peer announces itself, make it your predecessor if it is closer to you \
-                 than your current predecessor.",
+                "When a peer announces itself, check whether it lies between your predecessor and \
+                 you. If it does, make it your new predecessor.",
                 &[Note::PredecessorChanged.id()],
             ),
             Rule::noted("Refresh one finger with a lookup.", &[Note::FingerFixed.id()]),

@@ -22,8 +22,8 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Redirected.id()],
             ),
             Rule::noted(
-                "Copy the result to the next servers. Skip a position if the server there already \
-                 has a copy.",
+                "Copy the result to the servers at the next positions on the ring. Skip a position \
+                 if its server already has a copy.",
                 &[Note::Copied.id()],
             )
             .flaws(&[Flaw::CopiesOnOneServer.id()]),
@@ -67,12 +67,12 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Remove a server if too many of its reports have not arrived.",
+                "Remove a server if too many of its reports are missing.",
                 &[Note::GivenUp.id()],
             ),
             Rule::noted(
-                "If a server has lost its disk, tell the other owners of its keys to send it new \
-                 copies.",
+                "If a server has lost its disk, tell the other servers that hold its keys to send \
+                 it new copies.",
                 &[Note::NewDisk.id()],
             ),
             Rule::noted(
@@ -95,12 +95,10 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Adopted.id()],
             )
             .flaws(&[Flaw::AnyMembership.id()]),
-            Rule::sends(
-                "Send keys to the servers that will hold them, one chunk at a time.",
-                "Transfer",
-            ),
+            Rule::sends("Send keys to their new servers, one chunk at a time.", "Transfer"),
             Rule::noted(
-                "Keep these keys until the manager has made those servers the owners.",
+                "Keep your copies of these keys until the manager has made the new servers the \
+                 owners.",
                 &[Note::KeysKept.id()],
             )
             .flaws(&[Flaw::DropEarly.id()]),

@@ -42,7 +42,8 @@ pub const RULES: &[RuleGroup] = &[
             Rule::noted("Refuse requests for keys that you do not own.", &[Note::WrongShard.id()]),
             Rule::sends("Perform each operation only once, and answer.", "Executed"),
             Rule::noted(
-                "If the key is being moved, note that the key must be sent to the new owner again.",
+                "If you write a key while it is being moved, remember to send the key to the new \
+                 owner again.",
                 &[Note::WriteRemembered.id()],
             )
             .flaws(&[Flaw::NoCatchUp.id()]),
@@ -60,7 +61,7 @@ pub const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::noted("After a refusal, fetch the map again.", &[Note::MapDoubted.id()]),
             Rule::noted(
-                "Answer a query once all the ranges that it covers have been read.",
+                "Answer a query once you have the results from every range that it covers.",
                 &[Note::Gathered.id()],
             ),
         ],
@@ -84,7 +85,8 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::RangesMerged.id()],
             ),
             Rule::noted(
-                "Record a move, and keep reminding the old owner until the move is done.",
+                "To move a range, record the planned move. Keep reminding the old owner until the \
+                 move is done.",
                 &[Note::MoveOrdered.id()],
             ),
             Rule::noted(
@@ -99,7 +101,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Copy the rows while you continue to serve them. After a crash, start again.",
+                "Copy the rows to the new owner while you continue to serve them. After a crash, \
+                 restart the copy.",
                 &[Note::CopyBegun.id()],
             ),
             Rule::noted(

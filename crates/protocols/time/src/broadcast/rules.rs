@@ -29,8 +29,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::PredecessorMissing.id()],
             ),
             Rule::noted(
-                "For causal or total order, also wait until you have every message that the sender \
-                 had delivered before sending this one.",
+                "For causal or total order, also wait for the message's causal predecessors: the \
+                 messages that the sender had delivered before sending it.",
                 &[Note::CauseMissing.id()],
             )
             .flaws(&[Flaw::CausesNotAwaited.id()]),
@@ -69,6 +69,6 @@ pub(super) const RULES: &[RuleGroup] = &[
         when: "When receipts do not arrive in time",
         source: "Hadzilacos and Toueg 1994, reliable broadcast",
         on: &[Trigger::Timer(Timer::Again.id())],
-        rules: &[Rule::always("Look for overdue messages, and send them again.")],
+        rules: &[Rule::always("Resend each message whose receipt is overdue.")],
     },
 ];

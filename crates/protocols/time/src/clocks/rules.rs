@@ -17,7 +17,10 @@ pub(super) const RULES: &[RuleGroup] = &[
         ],
         rules: &[
             Rule::always("Add 1 to your Lamport clock and to your own entry in the vector."),
-            Rule::always("If the hybrid clock is behind the physical time, set it to that time."),
+            Rule::always(
+                "If the hybrid clock is behind the physical time, advance the hybrid clock to that \
+                 time.",
+            ),
             Rule::sends("Put the three timestamps into the message.", "Message")
                 .flaws(&[Flaw::TimestampNotCarried.id()]),
         ],
@@ -55,7 +58,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::PhysicalPartOnly.id()]),
             Rule::noted(
-                "Keep this counter separate from the physical part.",
+                "Keep this counter separate from the physical part of the hybrid clock.",
                 &[Note::PhysicalBehind.id()],
             )
             .flaws(&[Flaw::CounterInTime.id()]),

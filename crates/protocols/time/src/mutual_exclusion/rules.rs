@@ -59,8 +59,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "Lamport 1978, rule 3",
         on: &[Trigger::Timer(Timer::Hold.id()), Trigger::Command("release")],
         rules: &[Rule::sends(
-            "Remove your request from the queue, and tell all other processes. Do not remove it \
-             any earlier.",
+            "Remove your request from the queue, and tell all other processes. Never remove the \
+             request while you are still using the resource.",
             "ReleaseResource",
         )
         .flaws(&[Flaw::ReleasedEarly.id()])],
@@ -69,7 +69,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         when: "When messages are not acknowledged in time",
         source: "Lamport 1978, assumption of reliable links",
         on: &[Trigger::Timer(Timer::Again.id())],
-        rules: &[Rule::always("Look for overdue messages, and send them again.")],
+        rules: &[Rule::always("Resend each message whose acknowledgement is overdue.")],
     },
     RuleGroup {
         when: "When a process restarts",

@@ -28,7 +28,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Message("Answer")],
         rules: &[
             Rule::noted(
-                "Use only each source's first answer to the latest poll. Ignore any other answer.",
+                "From each source, use only the first answer to the latest poll. Ignore any other \
+                 answer.",
                 &[Note::Bogus.id()],
             )
             .flaws(&[Flaw::OriginUnchecked.id()]),
@@ -47,7 +48,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Message("Answer"), Trigger::Timer(Timer::Patience.id())],
         rules: &[
             Rule::noted(
-                "Do nothing unless a majority of the intervals overlap.",
+                "Each answer gives an interval: the offset plus or minus the error. Continue only \
+                 if the intervals from a majority of the sources overlap.",
                 &[Note::NoMajority.id()],
             ),
             Rule::noted(
@@ -57,7 +59,10 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::SourcesAveraged.id()]),
             Rule::noted("Refuse an offset of more than 1000 s.", &[Note::Panic.id()]),
-            Rule::noted("Step the clock if the offset exceeds 128 ms.", &[Note::Stepped.id()]),
+            Rule::noted(
+                "If the offset exceeds 128 ms, step the clock: correct it in a single jump.",
+                &[Note::Stepped.id()],
+            ),
             Rule::noted(
                 "Otherwise slew the clock: run it faster or slower for a while.",
                 &[Note::Slewing.id()],

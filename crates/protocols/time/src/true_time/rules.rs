@@ -34,7 +34,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::Locked.id()],
             ),
             Rule::noted(
-                "Use the upper bound of the interval, called “latest”, as the write’s timestamp.",
+                "Use the upper bound of the time interval, called “latest”, as the write’s \
+                 timestamp.",
                 &[Note::Stamped.id()],
             )
             .flaws(&[Flaw::EarlyTimestamp.id()]),
@@ -52,8 +53,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Use the upper bound of the interval as the read’s timestamp, and ask the key’s \
-                 owner.",
+                "Use the upper bound of the time interval as the read’s timestamp. Then send the \
+                 read to the shard that owns the key.",
                 &[Note::ReadStamped.id()],
             ),
             Rule::noted(
