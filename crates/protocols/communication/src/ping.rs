@@ -228,7 +228,7 @@ impl Protocol for Ping {
             when: "When a question is due",
             source: "RFC 792, Echo",
             on: &[Trigger::Timer(Timer::Interval.id()), Trigger::Command("ask")],
-            rules: &[Rule::sends("Send the next server a question with a new number.", "Ping")],
+            rules: &[Rule::sends("Send a newly numbered question to the next server.", "Ping")],
         },
         RuleGroup {
             when: "When a question arrives",

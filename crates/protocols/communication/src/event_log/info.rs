@@ -303,7 +303,8 @@ pub const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::noted("Process the records in order.", &[Note::Handled.id()]),
             Rule::noted(
-                "Before or after processing, save the first offset after the batch.",
+                "Before or after processing, save the offset of the first record that follows the \
+                 batch.",
                 &[Note::Committing.id()],
             )
             .flaws(&[Flaw::CommitFetched.id()]),
@@ -316,7 +317,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("OffsetCommit")],
         rules: &[
             Rule::noted(
-                "Refuse the offset unless it comes from a member of the current generation.",
+                "Refuse the offset if its sender is not a member of the group's current \
+                 generation.",
                 &[Note::Fenced.id()],
             )
             .flaws(&[Flaw::OldGenerationCommits.id()]),

@@ -322,13 +322,13 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::sends(
-                "Ask the controller to remove lagging followers from the in-sync replicas, and to \
-                 add followers that have caught up.",
+                "Ask the controller to update the set of in-sync replicas: remove lagging \
+                 followers, and add followers that have caught up.",
                 "AlterPartition",
             ),
             Rule::noted(
-                "Find the shortest log among the replicas that are in sync or keeping up. Advance \
-                 the high watermark to the end of that log.",
+                "Find the shortest log among the replicas that are in sync or are keeping up with \
+                 the leader. Advance the high watermark to the end of that log.",
                 &[Note::Committed.id()],
             )
             .flaws(&[Flaw::ShrinkAlone.id()]),
@@ -371,17 +371,18 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Expired.id(), Note::Distrusted.id()],
             ),
             Rule::noted(
-                "Elect a replica that has all committed records. A removed replica also qualifies \
-                 if its removal left too few replicas in sync.",
+                "Elect a replica that has all committed records. A replica that was removed from \
+                 the in-sync set still qualifies if the set was too small after that removal.",
                 &[Note::Elected.id()],
             )
             .flaws(&[Flaw::NoEligibleReplicas.id()]),
             Rule::noted(
-                "If no such replica is running, wait for one to return.",
+                "If all qualifying replicas are down, wait for one of them to return.",
                 &[Note::Leaderless.id()],
             ),
             Rule::noted(
-                "With unclean=on, or if no such replica is left, elect another broker.",
+                "With unclean=on, or if no replica qualifies any more, elect a broker that may \
+                 lack committed records.",
                 &[Note::ElectedUnclean.id()],
             ),
         ],

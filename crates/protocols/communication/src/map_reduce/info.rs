@@ -247,7 +247,8 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::WorkerFailed.id()],
             ),
             Rule::noted(
-                "Reschedule its finished map tasks too, but not its finished reduce tasks.",
+                "Also reschedule the worker's finished map tasks, but not its finished reduce \
+                 tasks.",
                 &[Note::MapLost.id()],
             )
             .flaws(&[Flaw::LostMapsSkipped.id()]),

@@ -223,8 +223,8 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::SessionCleaned.id()],
             ),
             Rule::noted(
-                "Resend the unacknowledged packet. Packets are resent at no other time. Later \
-                 messages wait behind this packet.",
+                "Resend the unacknowledged packet before any later messages. Packets are resent \
+                 only when a connection opens.",
                 &[Note::Resent.id()],
             )
             .flaws(&[Flaw::RequeuedAtBack.id()]),
@@ -300,7 +300,8 @@ pub const RULES: &[RuleGroup] = &[
                 "PingReq",
             ),
             Rule::noted(
-                "Close the connection if the ping or its answer does not arrive.",
+                "Close the connection if an expected ping, or the answer to a ping, does not \
+                 arrive.",
                 &[Note::Expired.id()],
             ),
             Rule::noted(

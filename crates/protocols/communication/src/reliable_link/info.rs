@@ -234,7 +234,10 @@ pub const RULES: &[RuleGroup] = &[
                  round-trip time plus four times the round-trip variation.",
                 &[Note::Measured.id()],
             ),
-            Rule::noted("After a timeout, resend the next missing message.", &[Note::NextGap.id()]),
+            Rule::noted(
+                "If you are recovering from a timeout, resend the next missing message.",
+                &[Note::NextGap.id()],
+            ),
         ],
     },
     RuleGroup {

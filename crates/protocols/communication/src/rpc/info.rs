@@ -203,7 +203,7 @@ pub const RULES: &[RuleGroup] = &[
             Trigger::Message("Restarted"),
         ],
         rules: &[Rule::noted(
-            "Complete the call with the matching number.",
+            "Complete the call that has the same number as the reply.",
             &[Note::Returned.id(), Note::Failed.id()],
         )
         .flaws(&[Flaw::ReplyUnmatched.id()])],

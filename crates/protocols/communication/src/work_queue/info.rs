@@ -222,7 +222,7 @@ pub const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::ResendUnnoticed.id()]),
             Rule::noted(
-                "Refuse the job if the queue is full or has refused this job before.",
+                "Refuse the job if the queue is full or if this job has been refused before.",
                 &[Note::Full.id()],
             )
             .flaws(&[Flaw::DroppedWhenFull.id()]),

@@ -22,7 +22,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         rules: &[Rule::sends("Answer with your value and its version.", "Latest")],
     },
     RuleGroup {
-        when: "When a majority has reported its versions (round 2)",
+        when: "When a majority of servers have answered (round 2)",
         source: "Attiya et al. 1995; Lynch and Shvartsman 1997",
         on: &[Trigger::Message("Latest"), Trigger::Request],
         rules: &[

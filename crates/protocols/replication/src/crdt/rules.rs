@@ -13,7 +13,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "Shapiro et al. 2011, counters",
         on: &[Command("like"), Command("unlike")],
         rules: &[Rule::noted(
-            "Count the change separately from the likes on other devices.",
+            "Record the change in this device's own count. Each device has a separate count.",
             EDITED,
         )],
     },
@@ -72,8 +72,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "Shapiro et al. 2011, state-based replication",
         on: &[Message("Copy")],
         rules: &[Rule::noted(
-            "For each device, keep the higher of the two counts. Add any edits that you have not \
-             seen.",
+            "For each device, compare its count in your document and in the copy, and keep the \
+             higher count. Add any edits that you have not seen.",
             &[Note::Merged.id()],
         )
         .flaws(&[Flaw::MergedTwice.id()])],
@@ -99,7 +99,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::sends("Acknowledge it with a receipt.", "Receipt"),
             Rule::noted(
-                "Hold the edit back until you have all earlier edits that its author had seen.",
+                "Hold the edit back until you have received every edit that its author had \
+                 already seen.",
                 &[Note::UpdateWaits.id()],
             ),
             Rule::noted("Apply the edit exactly once.", &[Note::UpdateApplied.id()]),

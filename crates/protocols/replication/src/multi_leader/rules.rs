@@ -19,8 +19,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::OwnEditDropped.id()],
             ),
             Rule::sends(
-                "Transformation: send the edit, not the whole list. It travels through the site \
-                 that orders the edits.",
+                "Transformation: send the edit, not the whole list. Every edit passes through the \
+                 ordering site, which puts the edits in order.",
                 "Edit",
             ),
         ],
@@ -40,8 +40,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Lists")],
         rules: &[
             Rule::noted(
-                "Last writer wins: adopt the other list if its timestamp is later than that of \
-                 your list.",
+                "Last writer wins: adopt the received list if it has a later timestamp than your \
+                 own list.",
                 &[Note::ListReplaced.id()],
             ),
             Rule::noted(

@@ -38,8 +38,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Request, Trigger::Message("Ship"), Trigger::Message("Confirm")],
         rules: &[
             Rule::noted(
-                "If the token shows that the client has seen newer data than yours, make the \
-                 client wait.",
+                "If the client's version token shows that the client has seen newer data than you \
+                 have, make the client wait.",
                 &[Note::ReadWaits.id()],
             ),
             Rule::noted("Answer from your own copy.", &[Note::ReadAnswered.id()]),
@@ -50,8 +50,8 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "Handling Node Outages",
         on: &[Trigger::Timer(Timer::Heartbeat.id())],
         rules: &[Rule::sends(
-            "Send each replica the writes that it is missing. If it is missing none, send an empty \
-             heartbeat.",
+            "Send each replica the writes that it is missing. If the replica is up to date, send \
+             an empty heartbeat.",
             "Ship",
         )],
     },
@@ -128,8 +128,8 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::LaggingPromoted.id()]),
             Rule::noted(
-                "Become the primary once a majority agrees. With only two servers, take over alone \
-                 if an operator promoted you and the other server is silent.",
+                "Become the primary once a majority agrees. With only two servers, an operator's \
+                 promotion is enough if the other server is silent.",
                 &[Note::BecamePrimary.id()],
             ),
         ],

@@ -60,7 +60,10 @@ pub(super) const RULES: &[RuleGroup] = &[
         when: "When a server asks for a copy",
         source: "§4.5",
         on: &[Trigger::Message("Fetch")],
-        rules: &[Rule::sends("Send your values, and report which writes they include.", "Found")],
+        rules: &[Rule::sends(
+            "Send your values, and report which writes these values reflect.",
+            "Found",
+        )],
     },
     RuleGroup {
         when: "When servers have answered",
@@ -82,8 +85,8 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::ReadAnswered.id()],
             ),
             Rule::sends(
-                "Tell the client which writes the answer includes. The client remembers this for \
-                 each key.",
+                "Tell the client which writes the answer reflects. The client remembers these \
+                 writes for each key.",
                 "Reply",
             )
             .flaws(&[Flaw::ContextForgotten.id()]),
@@ -99,7 +102,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Timer(Timer::Again.id())],
         rules: &[
             Rule::noted(
-                "In a sloppy quorum, ask the next server on the ring instead.",
+                "In a sloppy quorum, use the next server on the ring as a stand-in.",
                 &[Note::StandInAsked.id()],
             ),
             Rule::noted(

@@ -196,11 +196,11 @@ pub const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::noted("If all servers are drained, refuse the request.", &[Note::NoServer.id()]),
             Rule::sends(
-                "Pick a server by the policy: the next in turn, a random one, the least busy of \
-                 all, or the less busy of two. With hashing, hash the key with each server, and \
-                 pick the server with the highest hash. With weights, add each server's weight to \
-                 its credit. Pick the server with the most credit, and subtract the sum of all \
-                 weights from that credit.",
+                "Pick a server according to the policy: the next in turn, a random server, the \
+                 least busy of all, or the less busy of two. With hashing, compute a hash for each \
+                 pair of key and server, and pick the server with the highest hash. With weights, \
+                 add each server's weight to its credit. Then pick the server with the most \
+                 credit, and reduce its credit by the sum of all weights.",
                 "Call",
             )
             .flaws(&[Flaw::CreditReset.id(), Flaw::HashModN.id()]),
@@ -234,7 +234,7 @@ pub const RULES: &[RuleGroup] = &[
         source: UPSTREAM,
         on: &[Trigger::Timer(Timer::Upstream.id())],
         rules: &[Rule::always(
-            "Close the connection, and remove it from the server's connection count.",
+            "Close the connection, and reduce the server's connection count by one.",
         )
         .flaws(&[Flaw::CountLeaks.id()])],
     },

@@ -236,7 +236,8 @@ pub const RULES: &[RuleGroup] = &[
         rules: &[
             Rule::sends("Ask the cache.", "Get"),
             Rule::noted(
-                "With coalescing, if you have no lease, share a query that is already in progress.",
+                "With coalescing and without leases, share the result of a query that is already \
+                 in progress.",
                 &[Note::QueryShared.id()],
             )
             .flaws(&[Flaw::LeaseSharesQuery.id()]),
@@ -273,7 +274,7 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Get")],
         rules: &[
             Rule::sends("Return the copy, if there is one.", "Hit"),
-            Rule::sends("If another task has the lease, tell the reader to wait.", "Wait"),
+            Rule::sends("If another request holds the lease, tell the reader to wait.", "Wait"),
             Rule::sends(
                 "Otherwise report a miss. With leases, also grant the reader a lease.",
                 "Miss",
@@ -286,7 +287,7 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Fill"), Trigger::Message("Put"), Trigger::Message("Delete")],
         rules: &[
             Rule::noted(
-                "With leases, refuse a fill whose lease is not valid.",
+                "With leases, refuse to store a reader's row if the reader's lease is not valid.",
                 &[Note::FillRefused.id()],
             ),
             Rule::noted(

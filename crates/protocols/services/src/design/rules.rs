@@ -57,8 +57,8 @@ pub const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::DeliversOnce.id()]),
             Rule::unless(
-                "If there is no further attempt, the request fails, unless the failed call was \
-                 optional.",
+                "If no further attempt follows, the request fails. If the failed call was \
+                 optional, the request continues instead.",
                 &[Note::Retry.id(), Note::Redelivered.id(), Note::DeadLetter.id()],
             )
             .flaws(&[Flaw::ErrorSwallowed.id()]),
@@ -105,7 +105,7 @@ pub const RULES: &[RuleGroup] = &[
             .flaws(&[Flaw::PromotesAnyReplica.id()]),
             Rule::noted(
                 "To scale a service, divide its current utilization by the target utilization. \
-                 Multiply by the number of replicas, and round up.",
+                 Multiply the result by the number of replicas, and round up.",
                 &[Note::Scaled.id()],
             ),
         ],

@@ -11,7 +11,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::sends(
-                "Register at startup, and again each time a third of the lease has passed.",
+                "Register at startup. Register again whenever a third of the lease period has \
+                 passed.",
                 "Register",
             ),
             Rule::sends("Before a planned stop, deregister.", "Deregister"),

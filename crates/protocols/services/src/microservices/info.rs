@@ -173,12 +173,13 @@ pub const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::PermitLeaked.id()]),
             Rule::noted(
-                "If the breaker is open, fail at once. After the cooldown, send a few trial calls.",
+                "If the breaker is open, fail at once. After the breaker's cooldown, send a few \
+                 trial calls.",
                 &[Note::FailedFast.id(), Note::Trial.id()],
             ),
             Rule::sends(
                 "Call the service, and keep the worker occupied until the call ends. With \
-                 deadlines, limit the call to the remaining time.",
+                 deadlines, give the call only the time that is left until the deadline.",
                 "Call",
             )
             .flaws(&[Flaw::DeadlineNotPassedOn.id()]),
@@ -208,7 +209,7 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::BudgetSpent.id()],
             ),
             Rule::noted(
-                "If no retries are left and the call is optional, continue without it.",
+                "If no retries are left and the call is optional, continue without its result.",
                 &[Note::Fallback.id()],
             ),
             Rule::unless(

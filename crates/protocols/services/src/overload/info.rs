@@ -254,8 +254,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Answer")],
         rules: &[
             Rule::always(
-                "Unless the attempt has timed out, give the answer to the user and add 0.1 tokens \
-                 to the retry budget.",
+                "If the answer has arrived before the timeout, give it to the user and add 0.1 \
+                 tokens to the retry budget.",
             ),
             Rule::noted(
                 "Close the breaker if most trial calls have succeeded.",

@@ -146,7 +146,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Call"), Trigger::Timer(Timer::Serial.id())],
         rules: &[
             Rule::sends(
-                "Queue the new request behind the current one, or refuse it if the queue is full.",
+                "Queue the new request behind the current request. If the queue is full, refuse \
+                 the new request.",
                 "Error",
             ),
             Rule::sends(
@@ -175,12 +176,13 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Done"), Trigger::Timer(Timer::Deadline.id())],
         rules: &[
             Rule::sends(
-                "Add each server's part once, and answer when all parts have arrived.",
+                "Add each server's partial sum once, and answer when all partial sums have \
+                 arrived.",
                 "Answer",
             )
             .flaws(&[Flaw::CountsMessages.id()]),
             Rule::noted(
-                "If a part is missing for too long, abandon the request.",
+                "If a partial sum is missing for too long, abandon the request.",
                 &[Note::Incomplete.id()],
             ),
         ],

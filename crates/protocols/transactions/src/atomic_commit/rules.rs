@@ -170,7 +170,7 @@ pub const RULES: &[RuleGroup] = &[
         )],
     },
     RuleGroup {
-        when: "Three-phase commit: when all have voted yes",
+        when: "Three-phase commit: when all votes are yes",
         source: "Bernstein, Hadzilacos & Goodman 1987: three-phase commit",
         on: &[Trigger::Message("Vote"), Trigger::Message("PreCommit")],
         rules: &[
@@ -221,7 +221,7 @@ pub const RULES: &[RuleGroup] = &[
                 "Phase1b",
             ),
             Rule::sends(
-                "Accept the decision, unless you have promised a higher ballot.",
+                "Accept the decision, unless you have already made a promise for a higher ballot.",
                 "Phase2b",
             ),
         ],
@@ -232,8 +232,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Message("Phase1b"), Trigger::Message("Phase2b")],
         rules: &[
             Rule::sends(
-                "If a majority has promised, propose the latest decision reported in the promises. \
-                 If there is none, propose your own.",
+                "If a majority has promised, propose the latest decision reported in the \
+                 promises. If no decision was reported, propose your own.",
                 "Phase2a",
             ),
             Rule::noted(

@@ -28,8 +28,8 @@ pub const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::KeyInMemory.id()]),
             Rule::noted(
-                "For an order, use the same transaction to put a message to Shipping into the \
-                 outbox.",
+                "For an order, also put a message for the Shipping service into the outbox, in \
+                 the same transaction.",
                 &[Note::OutboxStored.id()],
             )
             .flaws(&[Flaw::DualWrite.id()]),

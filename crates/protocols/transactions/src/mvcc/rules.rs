@@ -83,8 +83,8 @@ pub const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::SsiEdgeMissing.id()]),
             Rule::noted(
-                "Abort the transaction if two consecutive conflicts of this kind could be part of \
-                 a cycle.",
+                "Abort the transaction if two such conflicts form a chain that could be part of a \
+                 cycle.",
                 &[Note::DependenciesRefused.id()],
             ),
         ],
@@ -150,8 +150,9 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Timer(Timer::Vacuum.id()), Trigger::Command("vacuum")],
         rules: &[
             Rule::noted(
-                "Keep all versions from the time of the oldest snapshot in use onwards. If an open \
-                 transaction began writing earlier, keep them from that time onwards.",
+                "Find the oldest snapshot in use or the earliest write of an open transaction, \
+                 whichever came first. Keep the versions that were current at that time, and all \
+                 newer versions.",
                 &[Note::VersionsKept.id()],
             )
             .flaws(&[Flaw::VacuumIgnoresSnapshots.id()]),

@@ -29,7 +29,7 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Repeated.id()],
             ),
             Rule::noted(
-                "Refuse if an account does not hold enough to cover the step.",
+                "Refuse if an account has too little money for the step.",
                 &[Note::StepRefused.id()],
             ),
             Rule::noted(
@@ -83,7 +83,7 @@ pub const RULES: &[RuleGroup] = &[
                 "Undo",
             ),
             Rule::sends(
-                "If there is no such service, tell the gateway how the saga has ended.",
+                "If the chain of services ends here, tell the gateway how the saga has ended.",
                 "Finished",
             ),
         ],
@@ -93,7 +93,7 @@ pub const RULES: &[RuleGroup] = &[
         source: "Garcia-Molina & Salem 1987, §1",
         on: &[Trigger::Message("Done"), Trigger::Message("Finished")],
         rules: &[Rule::noted(
-            "End the saga in the log, and answer the client.",
+            "Log the end of the saga, and answer the client.",
             &[Note::Completed.id(), Note::Compensated.id()],
         )],
     },

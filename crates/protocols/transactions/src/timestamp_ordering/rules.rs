@@ -16,8 +16,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Consider the versions whose write timestamp (W) is at most TS. Read the one with \
-                 the largest write timestamp.",
+                "Consider the versions whose write timestamp (W) is at most TS. Among them, read \
+                 the version with the largest write timestamp.",
                 &[Note::VersionRead.id()],
             ),
             Rule::noted(

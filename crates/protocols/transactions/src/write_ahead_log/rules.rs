@@ -35,8 +35,8 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Timer(Timer::Log.id())],
         rules: &[
             Rule::noted(
-                "Treat the written records as durable. With group commit, they may belong to \
-                 several transactions.",
+                "Treat the written records as durable. With group commit, these records may \
+                 belong to several transactions.",
                 &[Note::LogWritten.id()],
             ),
             Rule::noted(
@@ -84,8 +84,8 @@ pub const RULES: &[RuleGroup] = &[
                 &[Note::Analysed.id()],
             ),
             Rule::noted(
-                "Redo: check the record number on the page, and skip any change that the page \
-                 already includes.",
+                "Redo: read the log record number that is stored on the page, and skip any change \
+                 that the page already includes.",
                 &[Note::RedoSkipped.id()],
             )
             .flaws(&[Flaw::PageNumberIgnored.id()]),
