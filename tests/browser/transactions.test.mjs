@@ -23,9 +23,9 @@ test('a snapshot is a line across the versions', async ({ open, app }) => {
   await open({ hash: '#/g/mvcc-long-reader&t=600ms' });
   await inspect(app);
   const lines = await words(app, 'versions');
-  assert.match(lines[0], /^x: start x = 0, there before, settled, c1 sees up to here; commit 1 /);
+  assert.match(lines[0], /^x: start x = 0, there before, settled, a snapshot sees up to here; commit 1 /);
   assert.match(lines[2], /^snapshot of: start c1/);
-  await reads(app, 'versions', 'c1 sees up to here');
+  await reads(app, 'versions', 'a snapshot sees up to here');
 });
 
 test('a deadlock is a cycle, and is gone when one of its transactions has given way',

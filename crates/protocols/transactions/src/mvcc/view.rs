@@ -9,7 +9,7 @@ use super::store::{CONCURRENT_UPDATE, DEPENDENCIES};
 use super::versions::{Commit, Row, TransactionId, Version, Visibility, value};
 use interleave_check::Limits;
 use interleave_check::isolation::{self, Anomaly, Dependency, Edge, Status};
-use interleave_model::spec::{Access, Response, Service, Transactions};
+use interleave_model::spec::{Access, Predicate, Response, Service, Transactions};
 use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Span};
 use interleave_model::view::{
     Field, GraphEdge, Head, MatrixRow, NodeView, Panel, PanelMark, Pointer, Spot, Tone, Value,
@@ -33,17 +33,8 @@ const SNAPSHOTS: u64 = 1 << 62;
 /// The version number of a write that the store refused.
 const REFUSED: u64 = 1 << 62;
 
-/// The marks that show how far the snapshot of each client reaches.
-const SEES: [&str; 8] = [
-    "c1 sees up to here",
-    "c2 sees up to here",
-    "c3 sees up to here",
-    "c4 sees up to here",
-    "c5 sees up to here",
-    "c6 sees up to here",
-    "c7 sees up to here",
-    "c8 sees up to here",
-];
+/// The mark that shows how far a snapshot reaches. The last row says whose it is.
+const SEES: &str = "a snapshot sees up to here";
 
 /// The store as a node.
 pub fn node(rules: &Rules, state: &State, _names: NodeNames) -> NodeView {
@@ -279,12 +270,13 @@ fn versions(rules: &Rules, state: &State, names: NodeNames) -> Panel {
     let before = |snapshot: Commit| commits.partition_point(|commit| *commit <= snapshot) as u64;
     let used = store.snapshots(rules.level).map(|(id, snapshot)| (id, before(snapshot)));
     let used: Vec<(TransactionId, u64)> = used.collect();
-    let marks = used.iter().filter_map(|(id, index)| {
-        let client = state.owner(*id)?;
-        let name = SEES.get((client.0 - names.servers) as usize)?;
-        Some(PanelMark { index: *index, name })
-    });
-    let marks: Vec<PanelMark> = marks.collect();
+    let mut marks = Vec::new();
+    for (id, index) in &used {
+        let mark = PanelMark { index: *index, name: SEES };
+        if state.owner(*id).is_some() && !marks.contains(&mark) {
+            marks.push(mark);
+        }
+    }
     let mut columns: Vec<Head> = Vec::new();
     for commit in &commits {
         columns.push(Head::new(match commit {
@@ -369,6 +361,16 @@ struct Lock {
     tone: Tone,
 }
 
+/// The rows that a predicate selects, in words.
+fn condition(predicate: &Predicate) -> String {
+    match predicate {
+        Predicate::All => "all rows".to_string(),
+        Predicate::Equal(value) => format!("value = {value}"),
+        Predicate::AtLeast(least) => format!("value >= {least}"),
+        Predicate::Multiple(of) => format!("multiples of {of}"),
+    }
+}
+
 /// The lock table: the locks that each client holds or waits for.
 fn lock_table(state: &State, names: NodeNames) -> Panel {
     let locks = &state.store.locks;
@@ -381,13 +383,13 @@ fn lock_table(state: &State, names: NodeNames) -> Panel {
     });
     let predicates = locks.predicates.iter().map(|(by, predicate)| {
         let (label, detail) = ("P", "predicate lock");
-        Lock { what: predicate.print(), by: *by, label, detail, tone: Tone::Leading }
+        Lock { what: condition(predicate), by: *by, label, detail, tone: Tone::Leading }
     });
     let waits = locks.waits.iter().map(|wait| {
         let (label, detail) = match &wait.need {
-            Need::Row(_, Mode::Shared) => ("S?", "waits for a shared lock"),
-            Need::Row(_, Mode::Exclusive) => ("X?", "waits for an exclusive lock"),
-            Need::Change(..) => ("P?", "waits for a predicate lock to go"),
+            Need::Row(_, Mode::Shared) => ("wants S", "waits for a shared lock"),
+            Need::Row(_, Mode::Exclusive) => ("wants X", "waits for an exclusive lock"),
+            Need::Change(..) => ("waits", "waits for a predicate lock to go"),
         };
         Lock { what: wait.need.key().to_string(), by: wait.who, label, detail, tone: Tone::Trying }
     });
@@ -407,7 +409,7 @@ fn lock_table(state: &State, names: NodeNames) -> Panel {
             let here = here.filter(|lock| state.owner(lock.by) == Some(client));
             here.fold(None, |spot: Option<Spot>, lock| {
                 let (label, detail) = match spot {
-                    Some(spot) => (spot.label + " ", spot.detail + ", "),
+                    Some(spot) => (spot.label + ", ", spot.detail + ", "),
                     None => Default::default(),
                 };
                 let spot = Spot::new(next, label + lock.label).detail(detail + lock.detail);
