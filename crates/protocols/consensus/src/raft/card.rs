@@ -5,7 +5,7 @@ use super::log::Entry;
 use super::membership::Changes;
 use super::read_index::ReadPath;
 use super::state::{Role, State};
-use super::{AppendEntries, AppendOutcome, Msg, Raft, Timer};
+use super::{AppendEntries, AppendOutcome, Msg, Raft, Refusal, Timer};
 use interleave_blocks::logs::{rivals, with_chips};
 use interleave_blocks::quorum::bit;
 use interleave_blocks::sessions::Machine;
@@ -209,8 +209,12 @@ pub(super) fn words(msg: &Msg) -> String {
     let term = msg.term();
     match msg {
         Msg::RequestVote(_) => format!("vote for me? term {term}"),
-        Msg::RequestVoteReply(reply) if reply.vote_granted => format!("yes, term {term}"),
-        Msg::RequestVoteReply(_) => format!("no, term {term}"),
+        Msg::RequestVoteReply(reply) => match *reply.refusal {
+            None => format!("yes, term {term}"),
+            Some(Refusal::OldTerm) => format!("no, term {term}"),
+            Some(Refusal::Voted) => "no, I have voted".to_string(),
+            Some(Refusal::OldLog) => "no, my log is newer".to_string(),
+        },
         Msg::AppendEntries(AppendEntries { entries, .. }) => match entries.as_deref() {
             None => "heartbeat".to_string(),
             Some([entry]) => format!("append {}", entry.short()),

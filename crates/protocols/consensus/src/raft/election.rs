@@ -4,9 +4,10 @@ use super::log::{Entry, Term};
 use super::notes::Note;
 use super::read_index::redirect_reads;
 use super::state::{Extras, Peer, Role, State};
-use super::{Msg, Raft, RequestVote, RequestVoteReply, Timer};
+use super::{Msg, Raft, Refusal, RequestVote, RequestVoteReply, Timer};
 use interleave_blocks::quorum::{Tally, bit};
 use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::Cx;
 
 impl Raft {
@@ -132,7 +133,8 @@ impl Raft {
         request: &RequestVote,
         cx: &mut Cx<'_, Raft>,
     ) {
-        let vote_granted = self.grants_vote(state, from, request, cx);
+        let refusal = Unhashed(self.refusal(state, from, request, cx));
+        let vote_granted = refusal.is_none();
         if vote_granted {
             state.voted_for = Some(from);
             state.extras.pre_votes = 0;
@@ -141,29 +143,29 @@ impl Raft {
             cx.report(Note::TimerRestarted, || [from.into()]);
         }
         let term = state.current_term;
-        cx.send(from, Msg::RequestVoteReply(RequestVoteReply { term, vote_granted }));
+        cx.send(from, Msg::RequestVoteReply(RequestVoteReply { term, vote_granted, refusal }));
     }
 
-    fn grants_vote(
+    fn refusal(
         &self,
         state: &State,
         from: NodeId,
         request: &RequestVote,
         cx: &mut Cx<'_, Raft>,
-    ) -> bool {
+    ) -> Option<Refusal> {
         let (current_term, term) = (state.current_term, request.term);
         // 1. Reply false if term < currentTerm.
         if term < current_term {
             cx.report(Note::StaleRequestRefused, || {
                 [from.into(), "asks in".into(), term.into(), current_term.into()]
             });
-            return false;
+            return Some(Refusal::OldTerm);
         }
         // 2. If votedFor is null or candidateId, and the candidate's log is at least as
         //    up-to-date as the receiver's log, grant vote.
         if let Some(other) = state.voted_for.filter(|&other| other != from) {
             cx.report(Note::VoteRefusedVoted, || [from.into(), other.into(), term.into()]);
-            return false;
+            return Some(Refusal::Voted);
         }
         let candidate_entry = (request.last_log_term, request.last_log_index);
         if candidate_entry < state.last_entry() && !self.flaws.vote_without_log_check {
@@ -172,10 +174,10 @@ impl Raft {
                 let ((t1, i1), (t2, i2)) = (candidate_entry, own_entry);
                 [from.into(), i1.into(), t1.into(), i2.into(), t2.into()]
             });
-            return false;
+            return Some(Refusal::OldLog);
         }
         cx.report(Note::VoteGranted, || [from.into(), term.into()]);
-        true
+        None
     }
 
     /// RequestVote RPC, results.

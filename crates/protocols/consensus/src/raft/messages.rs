@@ -7,6 +7,7 @@ use std::rc::Rc;
 use super::log::{Entries, Index, Snapshot, Term};
 use interleave_model::spec::KeyValueOp;
 use interleave_model::types::{NodeId, Time};
+use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::Request;
 
 interleave_sim::messages! {
@@ -109,6 +110,20 @@ pub struct RequestVoteReply {
     pub term: Term,
     /// Whether the candidate received the vote.
     pub vote_granted: bool,
+    /// Why it did not. Raft sends no reason; only the stage shows it.
+    pub refusal: Unhashed<Option<Refusal>>,
+}
+
+/// Why a server refuses its vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum Refusal {
+    /// The candidate's term has passed.
+    OldTerm,
+    /// The server has voted for another candidate in this term.
+    Voted,
+    /// The candidate's log is less up to date than the server's.
+    OldLog,
 }
 
 /// Arguments of AppendEntries.

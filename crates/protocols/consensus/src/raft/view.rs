@@ -301,7 +301,7 @@ fn request_vote(request: &RequestVote) -> Content {
 }
 
 fn request_vote_reply(reply: &RequestVoteReply) -> Content {
-    let RequestVoteReply { term, vote_granted } = *reply;
+    let RequestVoteReply { term, vote_granted, .. } = *reply;
     let answer = if vote_granted { "vote granted" } else { "vote refused" };
     let fields = vec![
         field("term", "term", int(term)),

@@ -2,7 +2,7 @@
 
 use super::lab::*;
 use crate::raft::state::Role;
-use crate::raft::{Msg, Timer};
+use crate::raft::{Msg, Timer, card};
 use interleave_blocks::quorum::bit;
 use interleave_sim::digest::Digest;
 
@@ -104,6 +104,16 @@ fn one_vote_a_term_first_come_first_served_and_again_to_the_same() {
     assert_eq!(seen.notes, ["vote_refused_voted"]);
     assert!(lab.receive(N2, ask(2, N2, (1, 1))).granted());
     assert!(lab.receive(N3, ask(3, N3, (1, 5))).granted(), "a new term, a new vote");
+}
+
+#[test]
+fn the_stage_says_why_a_vote_is_refused() {
+    let mut lab = Lab::with(2, &[1, 2]);
+    let mut answer = |from, request| card::words(lab.receive(from, request).only());
+    assert_eq!(answer(N2, ask(1, N2, (1, 1))), "no, term 2");
+    assert_eq!(answer(N2, ask(3, N2, (1, 5))), "no, my log is newer");
+    assert_eq!(answer(N3, ask(3, N3, (2, 2))), "yes, term 3");
+    assert_eq!(answer(N4, ask(3, N4, (2, 2))), "no, I have voted");
 }
 
 #[test]

@@ -6,6 +6,7 @@ use crate::raft::log::{Command, Entry, Index, Log, Term};
 use crate::raft::state::Role;
 use crate::raft::*;
 use interleave_model::spec::{KeyValue, Service};
+use interleave_sim::declare::Unhashed;
 use interleave_sim::info::ParamValue;
 use interleave_sim::testing;
 
@@ -155,7 +156,8 @@ pub fn entries(terms: &[Term]) -> Log {
 }
 
 pub fn vote(term: Term, vote_granted: bool) -> Msg {
-    Msg::RequestVoteReply(RequestVoteReply { term, vote_granted })
+    let refusal = Unhashed((!vote_granted).then_some(Refusal::OldTerm));
+    Msg::RequestVoteReply(RequestVoteReply { term, vote_granted, refusal })
 }
 
 pub fn ask(term: Term, from: NodeId, last: (Term, Index)) -> Msg {
