@@ -13,7 +13,7 @@ use interleave_sim::protocol::Cx;
 #[doc(hidden)]
 pub struct Caller {
     /// How often the next server is known to have crashed.
-    binding: u64,
+    pub(super) binding: u64,
     /// How many calls it has made. It is on stable storage, so that no serial is used twice.
     pub issued: u64,
     /// The calls that wait, by their serials.

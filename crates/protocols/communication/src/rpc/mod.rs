@@ -162,7 +162,7 @@ impl Protocol for Rpc {
     const RULES: &'static [RuleGroup] = info::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TOPICS: &'static [&'static str] =
-        &["results", "attempt", "history", "ran", "runs", "memory"];
+        &["results", "attempt", "history", "ran", "runs", "memory", "restart_count"];
     const ENTRANCE: Option<NodeId> = Some(CALLER);
     const HAS_SERVICE_TIME: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::Retried.id(), Note::GaveUp.id()];
@@ -262,7 +262,7 @@ impl Protocol for Rpc {
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
-        view::card(self, &servers.states[node.index()])
+        view::card(self, &servers.states[node.index()], servers.up[node.index()])
     }
 
     fn arrangement(&self, names: NodeNames) -> Arrangement {

@@ -57,10 +57,12 @@ pub fn words(msg: &Msg) -> String {
     }
 }
 
-pub fn card(rpc: &Rpc, state: &State) -> Card {
+pub fn card(rpc: &Rpc, state: &State, is_up: bool) -> Card {
     let State { caller, callee, .. } = state;
     if state.me == CALLER {
-        return caller_card(rpc, caller);
+        let expected = format!("expects {}", counted(caller.binding, "restart"));
+        return caller_card(rpc, caller)
+            .on_request("restart_count", CardLine::Text(expected, Tone::Neutral));
     }
 
     let role = match (callee.working.is_empty(), caller.open.is_empty()) {
@@ -68,7 +70,10 @@ pub fn card(rpc: &Rpc, state: &State) -> Card {
         (true, false) => "waits",
         (true, true) => "idle",
     };
+    // The state counts a restart from the moment of the crash.
+    let restarts = counted(callee.restarts.saturating_sub(u64::from(!is_up)), "restart");
     let card = Card::new(Icon::Server, role, Tone::Following)
+        .on_request("restart_count", CardLine::Text(restarts, Tone::Neutral))
         .on_request("ran", callee.ran.told("ran", "nothing ran"))
         .about("history");
     let runs = callee.ran.seen().len() + callee.ran.repeated();
