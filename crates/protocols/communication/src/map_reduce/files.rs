@@ -37,10 +37,10 @@ impl Files {
         self.output.values().flatten()
     }
 
-    /// The number of lines that are written and not yet renamed.
-    pub(super) fn unfinished(&self) -> u64 {
+    /// The lines that are written and not yet renamed.
+    pub(super) fn unfinished(&self) -> impl Iterator<Item = &Pair> {
         let open = self.private.values().filter(|file| !file.is_complete());
-        open.map(|file| file.lines.len() as u64).sum()
+        open.flat_map(|file| file.lines.values())
     }
 
     /// Compares the output with a sequential count of the job's words.

@@ -118,7 +118,7 @@ impl Protocol for MapReduce {
     const COUNTS_LOST_DISKS: bool = true;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TOPICS: &'static [&'static str] =
-        &["progress", "maps", "backup", "output", "sum", "doubled", "work"];
+        &["progress", "maps", "backup", "output", "private", "sum", "doubled", "work"];
     const HAS_SERVICE_TIME: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::WorkerFailed.id()];
     const NEEDS: &'static [Need] = &[Need::on(Param::PATIENCE.name, Param::BACKUPS.name)];

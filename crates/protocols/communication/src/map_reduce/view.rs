@@ -45,7 +45,7 @@ pub(super) fn node(state: &State) -> NodeView {
             let fields = vec![
                 durable("lines", files.lines().count() as u64),
                 durable("total", files.lines().map(|(_, count)| count).sum::<u64>()),
-                durable("unfinished_lines", files.unfinished()),
+                durable("unfinished_lines", files.unfinished().count() as u64),
             ];
             view("storage", 'S', Tone::Neutral, fields, vec![table("output", files.lines(), true)])
         }
@@ -129,7 +129,7 @@ fn first_few(items: impl Iterator<Item = String>) -> String {
     let shown = items[..items.len().min(ITEMS_MAX)].join(", ");
     match items.len().saturating_sub(ITEMS_MAX) {
         0 => shown,
-        others => format!("{shown} (+{others})"),
+        others => format!("{shown} and {others}\u{a0}more"),
     }
 }
 
@@ -145,10 +145,20 @@ fn files_card(files: &Files) -> Card {
     let card = Card::new(Icon::Store, counted(lines.len() as u64, "line"), Tone::Neutral);
     let sum: u64 = lines.iter().map(|pair| pair.1).sum();
     let sum = CardLine::Value(Chip::new(format!("sum: {sum}"), Tone::Neutral));
-    let card = card.on_request("sum", sum).on_request("doubled", doubled(files)).about("output");
+    let card = card.on_request("sum", sum).on_request("doubled", doubled(files));
+    let card = card.on_request("private", private(files)).about("output");
     match lines.is_empty() {
-        true => card.text("no file yet", Tone::Neutral),
+        true => card.text("no output yet", Tone::Neutral),
         false => card.text(first_few(lines.into_iter().map(unbroken)), Tone::Settled),
+    }
+}
+
+/// The lines of the files that are not yet renamed.
+fn private(files: &Files) -> CardLine {
+    let lines = first_few(files.unfinished().map(unbroken));
+    match lines.is_empty() {
+        true => CardLine::Text("no private file".to_string(), Tone::Neutral),
+        false => CardLine::Text(format!("private: {lines}"), Tone::Trying),
     }
 }
 
