@@ -160,7 +160,7 @@ impl EventLog {
         });
         let lag = log.len() - saved;
         let card = Card::new(Icon::Store, format!("lag {lag}"), Tone::Neutral);
-        let card = card.about("offsets").marked(chips, (saved - first) as usize, "offset saved");
+        let card = card.about("offsets").marked(chips, (saved - first) as usize, "saved offset");
         let latest = log.range(log.len().saturating_sub(CHIPS_MAX), log.len());
         with_keys(card, latest.map(|record| verbatim(&record.key)).collect())
     }
