@@ -310,7 +310,7 @@ impl Protocol for InSyncReplicas {
 
     fn true_board(&self, board: &mut Board, servers: &Servers<'_, Self>, truth: Truth<'_>) {
         board.links = Some(self.links(servers));
-        board.remark = Some(self.tally(servers, truth).remark(self.delivery_promise(servers)));
+        board.remark = Some(self.deliveries_remark(servers, truth));
     }
 
     fn shortcuts(&self, state: &State, _me: NodeId, _names: NodeNames) -> Vec<Shortcut> {

@@ -9,10 +9,11 @@ use super::properties::{broker, metadata};
 use super::{Acks, CONSUMER, CONTROLLER, FIRST_BROKER, InSyncReplicas, PRODUCER, State};
 use interleave_model::types::{NodeId, NodeNames};
 use interleave_model::view::{
-    Card, CardLine, Cell, Chip, Field, Head, Icon, MatrixRow, NodeView, Panel, PanelMark, Spot,
-    Tone, Value,
+    Card, CardLine, Cell, Chip, Field, Head, Icon, MatrixRow, NodeView, Panel, PanelMark, Remark,
+    Spot, Tone, Value,
 };
 use interleave_sim::protocol::Servers;
+use interleave_sim::truth::Truth;
 
 const WATERMARK: &str = "watermark";
 /// How many records a card shows.
@@ -132,6 +133,27 @@ impl InSyncReplicas {
         card.about("minimum")
             .text(minimum, Tone::Neutral)
             .on_request("elections", CardLine::Text(elections.to_string(), Tone::Neutral))
+    }
+
+    /// The lost and repeated records. If nothing is promised, it names the reason.
+    pub(super) fn deliveries_remark(
+        &self,
+        servers: &Servers<'_, Self>,
+        truth: Truth<'_>,
+    ) -> Remark {
+        let promise = self.delivery_promise(servers);
+        let remark = self.tally(servers, truth).remark(promise);
+        if promise.at_least_once {
+            return remark;
+        }
+        let reason = match self.acks {
+            Acks::None => "acks=0",
+            Acks::Leader => "acks=1",
+            Acks::All if self.unclean => "unclean elections",
+            Acks::All => "damaged disks",
+        };
+        let verdict = if remark.tone == Tone::Neutral { "no promise" } else { "can happen" };
+        Remark::new(remark.text, format!("{verdict} with {reason}"), remark.tone)
     }
 
     /// Every node is linked to the broker that it takes for the leader, and every broker to the
