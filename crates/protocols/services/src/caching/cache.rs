@@ -6,6 +6,7 @@ use super::Caching;
 use super::info::Note;
 use super::messages::{Key, Msg, Timer, Version};
 use interleave_model::types::{NodeId, Time};
+use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::Cx;
 
 /// The cache. All of it is in memory.
@@ -20,6 +21,8 @@ pub struct Cache {
     pub(super) misses: u64,
     /// The key and the age of the last copy that was served, for the properties.
     pub(super) served: Option<(Key, Time)>,
+    /// The last copy that came without a valid lease.
+    pub(super) refused: Unhashed<Option<(Key, Version)>>,
 }
 
 #[derive(Clone, Copy, Debug, Hash)]
@@ -72,6 +75,7 @@ impl Cache {
                 return self.store(config, key, version, cx);
             }
             Msg::Fill { key, version, .. } => {
+                self.refused = Unhashed(Some((key, version)));
                 return cx.report(Note::FillRefused, || [key.into(), version.into()]);
             }
             Msg::Put { task, key, version, lease } if self.permits(config, key, lease) => {

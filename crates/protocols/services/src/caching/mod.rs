@@ -117,7 +117,7 @@ impl Protocol for Caching {
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TOPICS: &'static [&'static str] = &[
         "rate", "failed", "answered", "typical", "slowest", "copies", "lease", "hits", "data",
-        "reads", "queue", "last", "doing", "expiry",
+        "reads", "queue", "last", "doing", "expiry", "refused",
     ];
     const ENTRANCE: Option<NodeId> = Some(USERS);
     const RATES: &'static [u32] = &[0, 1, 5, 10, 20, 50, 100, 200, 500, 1_000];

@@ -65,7 +65,10 @@ fn cache_card(cache: &Cache, database: &Database) -> Card {
         true => Card::new(Icon::Store, "stale", Tone::Suspect),
         false => Card::new(Icon::Store, "", Tone::Following),
     };
-    let card = with_rows(card.about("copies"), copies(), "empty");
+    let mut card = with_rows(card.about("copies"), copies(), "empty");
+    if let Some((key, version)) = *cache.refused {
+        card.offer("refused", CardLine::Text(format!("refused {key} = {version}"), Tone::Suspect));
+    }
     let hits = format!("{} hit, {} missed", cache.hits, cache.misses);
     match cache.tokens().next() {
         Some((key, token)) => card
