@@ -83,6 +83,8 @@ pub struct Picker<'a> {
     /// Two flaws of `balancing`.
     pub credit_reset: bool,
     pub hash_mod_n: bool,
+    /// The servers that two choices has drawn.
+    pub compared: Option<[usize; 2]>,
 }
 
 impl<'a> Picker<'a> {
@@ -94,6 +96,7 @@ impl<'a> Picker<'a> {
             hashes_nodes: false,
             credit_reset: false,
             hash_mod_n: false,
+            compared: None,
         }
     }
 
@@ -121,7 +124,9 @@ impl<'a> Picker<'a> {
             Policy::TwoChoices => {
                 let first = cx.choose(count);
                 let second = (first + 1 + cx.choose(count - 1)) % count;
-                self.least_busy([first, second].map(|place| servers[place as usize]))
+                let pair = [first, second].map(|place| servers[place as usize]);
+                self.compared = Some(pair);
+                self.least_busy(pair)
             }
             Policy::Hash => self.owner(key, servers),
         }

@@ -6,6 +6,7 @@ use super::super::picking::{Backend, Picker, Policy};
 use super::info::Note;
 use super::{Balancing, Call, FIRST_SERVER, Msg, Timer, USERS};
 use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::Cx;
 
 /// A change that the properties follow. Servers are indices of [`Balancer::backends`].
@@ -29,13 +30,22 @@ pub struct Balancer {
     turn: u32,
     /// The number of changes since the start, and the last one.
     pub latest: Option<(u64, Change)>,
+    /// The two choices for the last request, each with its open requests at that time.
+    pub(super) compared: Unhashed<Option<[(NodeId, u32); 2]>>,
 }
 
 impl Balancer {
     pub fn new(policy: Policy, weights: impl IntoIterator<Item = u32>) -> Balancer {
         let backend = |(id, weight)| Backend::new(NodeId(id), weight);
         let backends = (FIRST_SERVER.0..).zip(weights).map(backend).collect();
-        Balancer { policy, backends, open: BTreeMap::new(), turn: 0, latest: None }
+        Balancer {
+            policy,
+            backends,
+            open: BTreeMap::new(),
+            turn: 0,
+            latest: None,
+            compared: Unhashed(None),
+        }
     }
 
     pub fn only_settings(&self) -> Balancer {
@@ -128,7 +138,12 @@ impl Balancer {
         let servers: Vec<usize> = self.in_service().collect();
         let mut picker = Picker::new(self.policy, &mut self.backends, &mut self.turn);
         (picker.credit_reset, picker.hash_mod_n) = (protocol.credit_reset, protocol.hash_mod_n);
-        picker.pick(&servers, key, cx)
+        let server = picker.pick(&servers, key, cx);
+        let pair = picker.compared;
+        let load = |it: usize| (self.backends[it].node, self.backends[it].connections);
+        let compared = pair.map(|[one, other]| [one.min(other), one.max(other)].map(load));
+        self.compared = Unhashed(compared);
+        server
     }
 }
 

@@ -161,6 +161,8 @@ impl Protocol for Balancing {
         "typical",
         "slowest",
         "policy",
+        "compared",
+        "counts",
         "queue",
         "busy",
         "got",

@@ -56,15 +56,26 @@ pub fn card(node: NodeId, servers: &Servers<'_, Balancing>) -> Card {
     let balancer = balancer(servers);
     match (&servers.states[node.index()].0, balancer.backend(node)) {
         (Node::Users(_), _) => users::card(),
-        (_, None) => Card::new(Icon::Balancer, "", Tone::Leading)
-            .about("policy")
-            .value(Chip::new(balancer.policy.title(), Tone::Leading)),
+        (_, None) => balancer_card(balancer, servers.names),
         (_, Some(Backend { weight: 0, .. })) => Card::new(Icon::Server, "drained", Tone::Neutral),
         (_, Some(Backend { weight, .. })) if balancer.policy == Policy::Weighted => {
             Card::new(Icon::Server, format!("weight {weight}"), Tone::Following)
         }
         _ => Card::new(Icon::Server, "", Tone::Following),
     }
+}
+
+/// The policy, and on request the last two choices.
+fn balancer_card(balancer: &Balancer, names: NodeNames) -> Card {
+    let card = Card::new(Icon::Balancer, "", Tone::Leading)
+        .about("policy")
+        .value(Chip::new(balancer.policy.title(), Tone::Leading));
+    let Some([(one, one_open), (other, other_open)]) = *balancer.compared else { return card };
+    let name = |node: NodeId| letter(node, FIRST_SERVER, names).unwrap_or_else(|| names.name(node));
+    let (one, other) = (name(one), name(other));
+    let line = |text: String| CardLine::Text(text, Tone::Neutral);
+    card.on_request("compared", line(format!("compared {one} and {other}")))
+        .on_request("counts", line(format!("{one} had {one_open}, {other} had {other_open}")))
 }
 
 /// Adds the load to the users' card, and to that of each server its queue and its share.
