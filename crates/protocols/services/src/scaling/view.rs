@@ -63,7 +63,8 @@ pub fn message(msg: &Msg) -> MessageView {
 pub fn words(msg: &Msg) -> String {
     match msg {
         Msg::Call { request } => format!("request {request}"),
-        Msg::Share(job) => format!("do 1/{}", job.workers),
+        Msg::Share(job) if job.workers == 1 => "do it all".to_string(),
+        Msg::Share(_) => "do your share".to_string(),
         Msg::Update { sum, .. } => format!("I have {sum}"),
         Msg::Done { sum, .. } => format!("done: {sum}"),
         Msg::Answer { sum, .. } => format!("sum {sum}"),
