@@ -74,8 +74,8 @@ fn balancer_card(balancer: &Balancer, names: NodeNames) -> Card {
     let name = |node: NodeId| letter(node, FIRST_SERVER, names).unwrap_or_else(|| names.name(node));
     let (one, other) = (name(one), name(other));
     let line = |text: String| CardLine::Text(text, Tone::Neutral);
-    card.on_request("compared", line(format!("compared {one} and {other}")))
-        .on_request("counts", line(format!("{one} had {one_open}, {other} had {other_open}")))
+    card.on_request("compared", line(format!("picked {one}, {other}")))
+        .on_request("counts", line(format!("open: {one_open} vs {other_open}")))
 }
 
 /// Adds the load to the users' card, and to that of each server its queue and its share.
