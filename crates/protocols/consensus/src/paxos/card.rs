@@ -42,7 +42,15 @@ fn with_acceptor(mut card: Card, state: &State) -> Card {
         None => CardLine::Text("no value yet".into(), Tone::Neutral),
     };
     card.push("accepted", accepted);
-    card.about("promise").text(promise, Tone::Neutral)
+    with_earlier(card, state).about("promise").text(promise, Tone::Neutral)
+}
+
+/// Offers a value that the acceptor has accepted and no longer holds. It still counts for its ballot.
+fn with_earlier(card: Card, state: &State) -> Card {
+    let present = state.accepted.as_ref().map(|proposal| &proposal.value);
+    let mut values = state.journal.0.iter().filter_map(|(_, value)| value.as_ref());
+    let Some(earlier) = values.rfind(|value| Some(*value) != present) else { return card };
+    card.on_request("earlier", CardLine::Text(format!("had accepted {earlier}"), Tone::Suspect))
 }
 
 /// A value with its ballot, in its colour. Neighbouring letters and digits get different ones.

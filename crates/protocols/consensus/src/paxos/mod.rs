@@ -188,7 +188,7 @@ impl Protocol for Paxos {
     const KNOBS: &'static [Knob] = info::KNOBS;
     const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const QUESTIONS: &'static [Question<Self>] = questions::QUESTIONS;
-    const TOPICS: &'static [&'static str] = &["promise", "accepted", "value"];
+    const TOPICS: &'static [&'static str] = &["promise", "accepted", "value", "earlier"];
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::TimedOut.id()];
     const SENT_ONCE: &'static [&'static str] = &["Prepare", "Accept"];
