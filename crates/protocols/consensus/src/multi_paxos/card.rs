@@ -61,7 +61,7 @@ pub(super) fn words(msg: &Msg) -> String {
         Msg::Prepare(it) => format!("promise {} from slot {}?", it.ballot, it.first),
         Msg::Promise(promise) => match &promise.accepted[..] {
             [] => format!("I promise {}", promise.ballot),
-            [(slot, proposal)] => format!("slot {slot} has {}", proposal.command.short()),
+            [(slot, proposal)] => format!("yes, slot {slot} has {}", proposal.command.short()),
             accepted => format!("promised, I have {} slots", accepted.len()),
         },
         Msg::Accept(accept) => format!("slot {}: accept {}?", accept.slot, accept.command.short()),
