@@ -38,10 +38,20 @@ pub(super) fn card(state: &State, is_up: bool, names: NodeNames) -> Card {
     card.about("activity").text(activity, Tone::Trying)
 }
 
-/// Offers the zxid at which the history ends, and the first proposal that a follower holds back.
+/// Offers the zxid at which the history ends, the changes that the server has discarded, and the first
+/// proposal that a follower holds back.
 fn with_extras(mut card: Card, state: &State) -> Card {
     let zxid = format!("zxid {}", state.history.last());
     card = card.on_request("zxid", CardLine::Text(zxid, Tone::Neutral));
+    let discarded = match &state.discarded.0[..] {
+        [] => None,
+        [only] => Some(format!("discarded {}", only.short())),
+        [first, second] => Some(format!("discarded {}, {}", first.short(), second.short())),
+        all => Some(format!("discarded {} changes", all.len())),
+    };
+    if let Some(text) = discarded {
+        card = card.on_request("discarded", CardLine::Text(text, Tone::Suspect));
+    }
     let Role::Following(follower) = &state.role else { return card };
     let Some(early) = follower.early.values().next() else { return card };
     card.on_request("held", CardLine::Text(format!("holds back {}", early.short()), Tone::Trying))

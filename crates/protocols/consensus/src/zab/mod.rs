@@ -219,7 +219,7 @@ impl Protocol for Zab {
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
-    const TOPICS: &'static [&'static str] = &["log", "activity", "zxid", "held"];
+    const TOPICS: &'static [&'static str] = &["log", "activity", "zxid", "held", "discarded"];
     const TAKES_USERS: bool = true;
     const RATES: &'static [u32] = interleave_sim::load::HIGH_RATES;
     const ALARMS: &'static [&'static str] = &[info::Note::ElectionStarted.id()];

@@ -300,7 +300,9 @@ impl Zab {
         let Role::Following(follower) = &mut state.role else { return };
         let Step::Writing(history) = &mut follower.step else { return };
         let (epoch, history) = (state.accepted_epoch, std::mem::take(history));
-        let dropped = state.history.len() - state.history.shared_with(&history);
+        let shared = state.history.shared_with(&history);
+        let dropped = state.history.len() - shared;
+        state.discarded.0 = state.history.0.range(shared, u64::MAX).cloned().collect();
         if dropped > 0 {
             cx.report(Note::HistoryTruncated, || [dropped.into()]);
         }

@@ -35,6 +35,8 @@ pub struct State {
     pub(super) machine: Rc<Machine>,
     /// How many transactions it had delivered before a crash, for pictures.
     pub(super) recalled: Unhashed<u64>,
+    /// The transactions that it gave up when it last adopted a history, for pictures.
+    pub(super) discarded: Unhashed<Rc<[Rc<Transaction>]>>,
 }
 
 /// A server with its rank. The better candidate is the greater one.
@@ -172,6 +174,7 @@ impl State {
             delivered: 0,
             machine: Rc::default(),
             recalled: Unhashed(0),
+            discarded: Unhashed(Rc::default()),
         }
     }
 
