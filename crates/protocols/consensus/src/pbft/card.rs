@@ -24,7 +24,9 @@ fn replica_card(pbft: &Pbft, replica: &Replica) -> Card {
     let (role, _, tone) = view::role(pbft, replica);
     let card = match replica.is_honest() {
         true => Card::new(Icon::Store, role, tone).detail(format!("view {}", replica.view)),
-        false => Card::new(Icon::Store, "liar", Tone::Suspect).detail(role),
+        false if replica.is_active => Card::new(Icon::Store, "liar", Tone::Suspect).detail(role),
+        // Between two views it is neither the primary nor a backup.
+        false => Card::new(Icon::Store, "liar", Tone::Suspect),
     };
     let card =
         with_tail(card.timer(Timer::View.id()).about("log"), view::last(replica), &|sequence| {
@@ -129,7 +131,10 @@ pub(super) fn words(msg: &Msg) -> String {
         Msg::Prepare(it) => format!("got {}", it.command.short()),
         Msg::Commit(_) => "commit".to_string(),
         Msg::Result { answer, .. } => format!("answer: {}", KeyValue::print_out(answer)),
-        Msg::ViewChange(change) => format!("I want view {}", change.view),
+        Msg::ViewChange(change) => match &change.prepared[..] {
+            [only] => format!("view {}? I report {}", change.view, only.command.short()),
+            _ => format!("I want view {}", change.view),
+        },
         Msg::NewView(it) => match &it.kept[..] {
             [only] => format!("view {}: #{} is {}", it.view, only.sequence, only.command.short()),
             _ => format!("view {} begins", it.view),
