@@ -66,6 +66,15 @@ impl Acceptors {
         (0..1 << count).map(members).filter(|quorum| quorum.len() == self.majority())
     }
 
+    /// The acceptors that have the highest ballot of some majority.
+    fn deciders(&self) -> Vec<usize> {
+        let decides = |acceptor: &usize| {
+            let is_no_higher = |other: &usize| self.accepted[*other] <= self.accepted[*acceptor];
+            self.quorums().any(|it| it.contains(acceptor) && it.iter().all(is_no_higher))
+        };
+        (0..self.accepted.len()).filter(decides).collect()
+    }
+
     fn scenario(&self) -> String {
         let mut text = format!(
             "interleave 1\npaxos nodes={} clients=0\nnetwork delay=10ms\nstage graph\n\
@@ -109,6 +118,12 @@ fn names(quorum: &[usize]) -> Vec<&'static str> {
     quorum.iter().map(|acceptor| NAMES[*acceptor]).collect()
 }
 
+/// The things of a mark on what some acceptors have accepted, and on what P proposes.
+fn evidence(acceptors: &[usize]) -> String {
+    let lines = acceptors.iter().map(|acceptor| format!("n{}.accepted,", acceptor + 2));
+    String::from_iter(lines) + "n1.value"
+}
+
 fn value(dice: &mut Dice, level: u8) -> Option<Problem> {
     let all = Acceptors::of_level(level, dice)?;
     let quorums = Vec::from_iter(all.quorums());
@@ -139,16 +154,19 @@ fn value(dice: &mut Dice, level: u8) -> Option<Problem> {
         nodes.join(",")
     );
     let winner = quorum.iter().max_by_key(|acceptor| all.accepted[**acceptor])?;
-    let why = match right {
-        Some(_) => format!(
-            "Of the acceptors that answer, {} reports [the value with the highest ballot]\
-             (see:n{}.accepted), so P must propose that value.",
+    let heard = listed(&names(quorum));
+    let why = match all.accepted[*winner] {
+        Some((ballot, value)) => format!(
+            "Among {heard}, [{} reports the highest ballot, {ballot}](see:{}), so P must propose \
+             {}, the value of that ballot.",
             NAMES[*winner],
-            winner + 2
+            evidence(&[*winner]),
+            VALUES[value]
         ),
-        None => "None of the acceptors that answer reports a value, so P may propose \
-                 [its own](see:n1.value)."
-            .to_string(),
+        None => format!(
+            "[{heard} have no value to report](see:{}), so P may propose its own value, {OWN}.",
+            evidence(quorum)
+        ),
     };
     let blank = Blank::new(0, format!("must_propose {}", nodes.join(" ")), Form::One(items));
     Some(all.problem(&all.round(quorum), question, &why, blank))
@@ -165,12 +183,13 @@ fn open(dice: &mut Dice, level: u8) -> Option<Problem> {
         let own = all.quorums().filter(|quorum| all.holders(*value, quorum) > 0);
         let quorum = own.max_by_key(|quorum| all.highest(quorum) == Some(*value))?;
         let (heard, proposed) = (listed(&names(&quorum)), all.highest(&quorum)?);
+        let outcome = format!("If {heard} answer, P proposes {}.", VALUES[proposed]);
         let story = match proposed == *value {
-            true => format!("If {heard} answer, P proposes {}.", VALUES[proposed]),
+            true => outcome,
             false => format!(
                 "Every majority that reports {} also reports another value with a higher ballot. \
-                 Here P proposes {}.",
-                VALUES[*value], VALUES[proposed]
+                 {outcome}",
+                VALUES[*value]
             ),
         };
         Some(Trial { lines: all.round(&quorum), story })
@@ -179,8 +198,23 @@ fn open(dice: &mut Dice, level: u8) -> Option<Problem> {
     let form = Form::Some(values.iter().map(|value| Item::plain(VALUES[*value])).collect());
     let question = "No message is on its way, and P may hear from any majority. Tap every value \
                     that can still be chosen.";
-    let why = "A value can be chosen if it has the highest ballot in some majority, because a \
-               proposer that hears that majority [proposes it](see:n1.value).";
+    let why = why_open(&all);
     let blank = Blank::new(0, "can_be_chosen", form);
-    Some(Problem { proof, ..all.problem("", question.to_string(), why, blank) })
+    Some(Problem { proof, ..all.problem("", question.to_string(), &why, blank) })
+}
+
+/// Names the values that can be chosen, and marks the acceptors from which P can take them.
+fn why_open(all: &Acceptors) -> String {
+    let deciders = all.deciders();
+    let open = all.values().into_iter().filter(|value| all.holders(*value, &deciders) > 0);
+    let open = Vec::from_iter(open.map(|value| VALUES[value]));
+    let claim = match open.len() {
+        1 => "has the highest ballot in every majority",
+        _ => "each have the highest ballot in some majority",
+    };
+    format!(
+        "P proposes the value with the highest ballot that it hears of. Here [{}](see:{}) {claim}.",
+        listed(&open),
+        evidence(&deciders)
+    )
 }
