@@ -1,5 +1,6 @@
 //! Transactions: isolation between clients, commit across servers, and recovery after crashes.
 
+mod answers;
 mod bank_words;
 mod endings;
 mod numbering;

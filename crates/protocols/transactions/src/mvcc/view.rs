@@ -7,9 +7,10 @@ use super::locks::{Mode, Need};
 use super::state::State;
 use super::store::{CONCURRENT_UPDATE, DEPENDENCIES};
 use super::versions::{Commit, Row, TransactionId, Version, Visibility, value};
+use crate::answers;
 use interleave_check::Limits;
 use interleave_check::isolation::{self, Anomaly, Dependency, Edge, Status};
-use interleave_model::spec::{Access, Predicate, Response, Service, Transactions};
+use interleave_model::spec::{Access, Predicate, Response};
 use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Span};
 use interleave_model::view::{
     Field, GraphEdge, Head, MatrixRow, NodeView, Panel, PanelMark, Pointer, Spot, Tone, Value,
@@ -217,8 +218,7 @@ fn transcript(state: &State, names: NodeNames) -> Panel {
 }
 
 fn line_spot(line: &Line) -> Spot {
-    let answer =
-        line.answer.as_ref().map(|response| Transactions::print_out(&response.clone().into()));
+    let answer = line.answer.as_ref().map(answers::words);
     let asked = line.asked.as_deref();
     let (label, tone) = match (asked, answer) {
         (Some(asked), None) if line.waits => (format!("{asked}: waits"), Tone::Trying),
@@ -229,7 +229,7 @@ fn line_spot(line: &Line) -> Spot {
                 (_, Some("commit")) => Tone::Settled,
                 _ => Tone::Neutral,
             };
-            let quiet = answer == "ok" || answer == "1 row";
+            let quiet = answer == "ok" || matches!(line.answer, Some(Response::Count(1)));
             let label = match asked {
                 Some("commit") if quiet => "commit ✓".to_string(),
                 Some(asked) if quiet => asked.to_string(),

@@ -3,6 +3,7 @@
 use std::hash::{Hash, Hasher};
 
 use super::table::Timestamp;
+use crate::answers;
 use interleave_model::spec::{Response, Service, Transactions, TransactionsOp};
 use interleave_model::types::{NodeId, NodeNames};
 use interleave_model::view::{Head, MatrixRow, Spot, Tone};
@@ -79,7 +80,7 @@ impl Line {
             }
         };
         let asked = Transactions::print_op(op);
-        let full = format!("{asked} → {}", Transactions::print_out(&response.clone().into()));
+        let full = format!("{asked} → {}", answers::words(response));
         let (label, tone) = match response {
             Response::Failed(_) => (asked + ": fails", Tone::Violated),
             Response::Ok if *op == TransactionsOp::Commit => (asked + " ✓", Tone::Settled),
