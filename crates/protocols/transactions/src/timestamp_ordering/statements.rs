@@ -12,7 +12,7 @@ use interleave_model::spec::{
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::Cx;
 
-const LATE_WRITE: &str = "a younger transaction has read the row";
+pub const LATE_WRITE: &str = "a younger transaction has read the row";
 const LATE_DELETE: &str = "a younger transaction has written the row";
 
 /// The error is the reason for which the transaction must abort.

@@ -2,6 +2,7 @@
 
 use std::hash::{Hash, Hasher};
 
+use super::statements::LATE_WRITE;
 use super::table::Timestamp;
 use crate::answers;
 use interleave_model::spec::{Response, Service, Transactions, TransactionsOp};
@@ -82,8 +83,14 @@ impl Line {
         let asked = Transactions::print_op(op);
         let full = format!("{asked} → {}", answers::words(response));
         let (label, tone) = match response {
+            Response::Failed(why) if *why == LATE_WRITE => {
+                (asked + ": fails, too late", Tone::Violated)
+            }
             Response::Failed(_) => (asked + ": fails", Tone::Violated),
             Response::Ok if *op == TransactionsOp::Commit => (asked + " ✓", Tone::Settled),
+            Response::Ok if *op == TransactionsOp::Begin => {
+                (format!("{asked} → TS {timestamp}"), Tone::Neutral)
+            }
             Response::Ok | Response::Count(1) => (asked, Tone::Neutral),
             _ => (full.clone(), Tone::Neutral),
         };
