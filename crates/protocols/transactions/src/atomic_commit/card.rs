@@ -180,6 +180,9 @@ fn with_lock(mut card: Card, state: &State, holder: &Joined, servers: &All<'_>) 
     if holder.stage >= Stage::Prepared {
         card = card.timer(Timer::Timeout.id());
     }
+    if state.disk.prepared.iter().any(|task| task.id == holder.task.id) {
+        card = card.on_request("saved", CardLine::Text("saved to disk".into(), Tone::Neutral));
+    }
 
     let card = card.about("waits");
     let queued = state.joined.iter().find(|joined| joined.stage == Stage::Waiting);

@@ -274,8 +274,10 @@ impl Protocol for AtomicCommit {
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
-    const TOPICS: &'static [&'static str] =
-        &["decision", "progress", "purpose", "balances", "lock", "waits", "grounds", "unlocked"];
+    const TOPICS: &'static [&'static str] = &[
+        "decision", "progress", "purpose", "balances", "lock", "waits", "grounds", "saved",
+        "unlocked",
+    ];
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] =
         &[Note::Blocked.id(), Note::TakesOver.id(), Note::DecisionRepeated.id()];
