@@ -1,5 +1,6 @@
 //! The card: the balances, whether the disk has them, and the end of the log.
 
+use super::WriteAheadLog;
 use super::disk::Sector;
 use super::state::{Mode, State};
 use super::view::cell;
@@ -11,11 +12,12 @@ use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
 /// How many records the card shows.
 const RECORDS_MAX: usize = 3;
 
-/// The database.
-pub fn database(state: &State) -> Card {
+/// The database. Its recovery begins only when it is up again.
+pub fn database(protocol: &WriteAheadLog, state: &State, is_up: bool) -> Card {
     let recovering = |pass| Card::new(Icon::Store, "recovering", Tone::Trying).detail(pass);
     let card = match state.mode {
         Mode::Running => Card::new(Icon::Store, "", Tone::Leading),
+        Mode::Analysis if !is_up => recovering(""),
         Mode::Analysis => recovering("analysis"),
         Mode::Redo(_) => recovering("redo"),
         Mode::Undo => recovering("undo"),
@@ -39,7 +41,8 @@ pub fn database(state: &State) -> Card {
         1 => card.text("1 page not on disk", Tone::Suspect),
         pages => card.text(format!("{pages} pages not on disk"), Tone::Suspect),
     };
-    let card = card.on_request("saved", saved(state)).about("records");
+    let card = card.on_request("saved", saved(state));
+    let card = card.on_request("rule", rule(protocol)).about("records");
     match log(state) {
         records if records.is_empty() => card.text("empty log", Tone::Neutral),
         records => card.sequence(records),
@@ -55,6 +58,14 @@ fn saved(state: &State) -> CardLine {
         (disk, tail) => (format!("log: {disk} on disk, {tail} in memory"), Tone::Suspect),
     };
     CardLine::Text(text, tone)
+}
+
+/// Whether a page goes to disk only after the records of its changes.
+fn rule(protocol: &WriteAheadLog) -> CardLine {
+    match protocol.page_before_log {
+        true => CardLine::Text("pages do not wait for the log".into(), Tone::Suspect),
+        false => CardLine::Text("pages wait for the log".into(), Tone::Neutral),
+    }
 }
 
 /// The last records of the log. Those that are only in memory are tentative.

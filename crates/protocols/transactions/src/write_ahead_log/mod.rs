@@ -109,7 +109,7 @@ impl Protocol for WriteAheadLog {
     const NEEDS_KEYS: &'static [&'static str] = &[Property::PaidOnce.id()];
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] = &["balances", "pages", "records", "saved"];
+    const TOPICS: &'static [&'static str] = &["balances", "pages", "records", "saved", "rule"];
     const PICTURES: &'static [StagePart] = &[StagePart::Picture(view::MEMORY_AND_DISK)];
     const TAKES_USERS: bool = true;
     const IGNORES_KEYS: bool = true;
@@ -207,7 +207,7 @@ impl Protocol for WriteAheadLog {
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
-        card::database(&servers.states[node.index()])
+        card::database(self, &servers.states[node.index()], servers.up[node.index()])
     }
 
     fn shortcuts(&self, _state: &State, _me: NodeId, _names: NodeNames) -> Vec<Shortcut> {
