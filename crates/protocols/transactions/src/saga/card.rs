@@ -5,7 +5,7 @@ use super::view::{in_words, too_much};
 use super::{Msg, ORCHESTRATOR, Saga};
 use crate::bank_words;
 use interleave_model::spec::Account;
-use interleave_model::view::{Card, Chip, Icon, Tone};
+use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
 use interleave_sim::protocol::Servers;
 
 /// The first server, with its oldest unanswered step or else with its latest saga.
@@ -47,8 +47,21 @@ pub fn orchestrator(protocol: &Saga, servers: &Servers<'_, Saga>) -> Card {
     card.value(chip).about("purpose").text(purpose(task), Tone::Neutral)
 }
 
-/// A service, with its accounts and its latest step.
-pub fn service(state: &State, servers: u32) -> Card {
+/// A service, which on request also says what it does about duplicates.
+pub fn service(protocol: &Saga, state: &State) -> Card {
+    let card = latest_step(state, protocol.servers);
+    let outcome = state.touched.as_deref().and_then(|task| state.outcome(task.id));
+    let (text, tone) = match (*state.got_duplicate, protocol.compensation_repeated) {
+        (true, true) if outcome == Some(StepOutcome::Undone) => ("undone again", Tone::Violated),
+        (true, _) => ("duplicate ignored", Tone::Neutral),
+        (false, true) => ("no duplicate check", Tone::Suspect),
+        (false, false) => return card,
+    };
+    card.on_request("duplicates", CardLine::Text(text.into(), tone))
+}
+
+/// The accounts of a service and its latest step.
+fn latest_step(state: &State, servers: u32) -> Card {
     let task = state.touched.as_deref();
     let accounts = bank_words::featured(state.me, servers, task.map(|task| &task.op), true);
     let chips = accounts.iter().map(|&account| {

@@ -181,7 +181,7 @@ impl Protocol for Saga {
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TOPICS: &'static [&'static str] =
-        &["progress", "purpose", "attempts", "balances", "change"];
+        &["progress", "purpose", "attempts", "balances", "change", "duplicates"];
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::Repeated.id(), Note::GivesUp.id()];
     const SENT_ONCE: &'static [&'static str] = &["Do", "Undo", "Finished"];
@@ -286,7 +286,7 @@ impl Protocol for Saga {
         let state = &servers.states[node.index()];
         let card = match node {
             ORCHESTRATOR => card::orchestrator(self, servers),
-            _ => card::service(state, self.servers),
+            _ => card::service(self, state),
         };
         card.timer(Timer::Retry.id())
     }

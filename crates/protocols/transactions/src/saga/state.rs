@@ -118,6 +118,8 @@ pub struct State {
     pub next: Id,
     /// The saga that it has dealt with last. It tells the properties and the cards where to look.
     pub touched: Unhashed<Option<Rc<Task>>>,
+    /// True if the latest step or compensation that it was asked for was a duplicate.
+    pub got_duplicate: Unhashed<bool>,
 }
 
 impl State {
@@ -137,6 +139,7 @@ impl State {
             audited: None,
             next: 1,
             touched: Unhashed(None),
+            got_duplicate: Unhashed(false),
         }
     }
 

@@ -19,6 +19,7 @@ impl Saga {
         cx: &mut Cx<'_, Self>,
     ) {
         let known = state.outcome(task.id);
+        *state.got_duplicate = known.is_some();
         let outcome = known.unwrap_or_else(|| {
             let changes = task.changes(state.me, self.servers);
             let short = changes.iter().find(|(own, change)| state.balance(*own) + change < 0);
@@ -57,6 +58,7 @@ impl Saga {
         let changes = task.changes(state.me, self.servers);
         let known = state.outcome(task.id);
         let first = known != Some(StepOutcome::Undone);
+        *state.got_duplicate = !first;
         let undo = match known {
             Some(StepOutcome::Done) => true,
             Some(StepOutcome::Refused(_)) => false,
