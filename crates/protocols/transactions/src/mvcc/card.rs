@@ -4,7 +4,7 @@ use super::level::Level;
 use super::state::State;
 use super::versions::{Row, value};
 use interleave_model::types::NodeNames;
-use interleave_model::view::{Card, Chip, Icon, Tone};
+use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
 
 /// How many rows a line has at most.
 const ROWS_MAX: usize = 6;
@@ -37,9 +37,16 @@ pub fn database(level: Level, state: &State, names: NodeNames) -> Card {
         card = card.about("changes").set(open);
     }
 
+    let name = |id| state.owner(id).map_or(format!("T{id}"), |client| names.name(client));
+    for row in rows.iter().take(Card::LINES_MAX) {
+        if let Some(version) = row.versions.last().filter(|version| version.writer != 0) {
+            let text = format!("final write of {}: {}", row.key, name(version.writer));
+            card = card.on_request("final", CardLine::Text(text, Tone::Neutral));
+        }
+    }
+
     let card = card.about("waits");
     let locks = &state.store.locks;
-    let name = |id| state.owner(id).map_or(format!("T{id}"), |client| names.name(client));
     match locks.edges().first() {
         None => card,
         Some(_) if locks.circle().is_some() => card.text("deadlock", Tone::Violated),

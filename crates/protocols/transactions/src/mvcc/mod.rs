@@ -153,7 +153,7 @@ impl Protocol for Mvcc {
     const KNOBS: &'static [Knob] = info::KNOBS;
     const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const QUESTIONS: &'static [Question<Self>] = questions::QUESTIONS;
-    const TOPICS: &'static [&'static str] = &["table", "changes", "waits"];
+    const TOPICS: &'static [&'static str] = &["table", "changes", "waits", "final"];
     const PICTURES: &'static [StagePart] = &[StagePart::Picture(view::WHO_SEES_WHAT)];
     const NEEDS: &'static [Need] = &[
         Need::one_of(
