@@ -1,6 +1,6 @@
 //! Problems on MVCC: what a SELECT returns, and what becomes of an UPDATE.
 
-use super::{Blank, Dice, Form, Item, Kind, Problem, Proof};
+use super::{Blank, Dice, Form, Item, Kind, Problem, Proof, mark};
 use interleave_model::types::Time;
 use interleave_scenario::limits::MANUAL_STEP;
 
@@ -14,6 +14,7 @@ const STATEMENTS_MAX: usize = 8;
 
 const READ: &str = "SELECT v FROM t";
 const INCREMENT: &str = "UPDATE t SET v = v + 1";
+const CONCURRENT_UPDATE: &str = "could not serialize access due to concurrent update";
 
 /// Two sessions and a table with one row.
 struct Script {
@@ -34,7 +35,7 @@ impl Script {
         let values = Vec::from_iter(dice.draw(count + 1, 9).into_iter().map(|it| 10 * (it + 1)));
         let (mut statements, mut is_locked) = (Vec::new(), false);
         for (nth, value) in values.iter().enumerate().skip(1) {
-            let write = format!("UPDATE t SET v = {value}");
+            let write = update_to(*value);
             is_locked = nth == count && dice.chance(1, 3);
             let lines = match dice.below(4) {
                 _ if is_locked => vec!["BEGIN", &write],
@@ -55,19 +56,32 @@ impl Script {
         Some(Script { is_mysql, is_repeatable, statements, values, is_locked })
     }
 
-    fn has_commit_after_snapshot(&self) -> bool {
-        let (mut has_snapshot, mut is_open) = (false, false);
+    /// The committed value at Alice's SELECT, if she has run one, and that at the end.
+    fn committed(&self) -> (Option<usize>, usize) {
+        let (mut snapshot, mut latest) = (None, self.values[0]);
+        let (mut writes, mut is_open) = (0, false);
         for (is_alice, statement) in &self.statements {
             match &**statement {
-                _ if *is_alice => has_snapshot |= statement == READ,
+                READ => snapshot = Some(latest),
+                _ if *is_alice => {}
                 "BEGIN" => is_open = true,
                 "ROLLBACK" => is_open = false,
-                _ if is_open && statement != "COMMIT" => {}
-                _ if has_snapshot => return true,
-                _ => is_open = false,
+                "COMMIT" => (latest, is_open) = (self.values[writes], false),
+                _ => {
+                    writes += 1;
+                    latest = if is_open { latest } else { self.values[writes] };
+                }
             }
         }
-        false
+        (snapshot, latest)
+    }
+
+    /// A mark on Alice's result, and on the statement of Bob that has written a value, if any.
+    fn evidence(&self, words: &str, result: &str, value: usize) -> String {
+        match value == self.values[0] {
+            true => mark(words, &[result]),
+            false => mark(words, &[result, update_to(value).as_str()]),
+        }
     }
 
     /// Asks for the result of a further statement of Alice.
@@ -112,6 +126,10 @@ impl Script {
     }
 }
 
+fn update_to(value: usize) -> String {
+    format!("UPDATE t SET v = {value}")
+}
+
 fn select(dice: &mut Dice, level: u8) -> Option<Problem> {
     let mut script = Script::new(level, dice)?;
     let mut values = script.values.clone();
@@ -122,43 +140,61 @@ fn select(dice: &mut Dice, level: u8) -> Option<Problem> {
         values.extend(script.values.iter().map(|value| value + 1));
     }
     values.sort();
+    let (snapshot, latest) = script.committed();
+    let seen = if script.is_repeatable && !writes { snapshot.unwrap_or(latest) } else { latest };
+    let result = seen + usize::from(writes);
+    let gets = script.evidence(&format!("gets {result}"), &format!("{READ}; {result}"), seen);
     let why = match script.is_repeatable {
-        _ if writes => {
+        _ if writes => format!(
             "In MySQL, an UPDATE works on the latest committed version, and not on the snapshot. \
-             Afterwards Alice sees her own write."
-        }
-        true => {
+             Alice adds 1 to {seen} and then sees her own write, so she {gets}."
+        ),
+        true => format!(
             "At REPEATABLE READ, Alice’s first SELECT takes the snapshot, and not her BEGIN. She \
-             sees only what was committed by then."
-        }
-        false => {
-            "At READ COMMITTED, every statement takes a new snapshot. It sees all that is committed \
-             by then, and no uncommitted write."
-        }
+             {gets}, which was the latest committed value at that time."
+        ),
+        false => format!(
+            "At READ COMMITTED, every statement takes a new snapshot, which has no uncommitted \
+             write. Alice {gets}, which is the latest committed value."
+        ),
     };
-    script.problem(READ, "What does she get?", why, values.into_iter().map(Item::plain).collect())
+    script.problem(READ, "What does she get?", &why, values.into_iter().map(Item::plain).collect())
 }
 
 fn update(dice: &mut Dice, level: u8) -> Option<Problem> {
     let script = Script::new(level, dice)?;
     let keeps_snapshot = script.is_repeatable && !script.is_mysql;
-    let why = if keeps_snapshot && script.has_commit_after_snapshot() {
-        "Bob has committed a change to the row since Alice’s SELECT took her snapshot. At \
-         REPEATABLE READ, PostgreSQL then refuses her UPDATE."
+    let (snapshot, latest) = script.committed();
+    let why = if keeps_snapshot && snapshot.is_some_and(|seen| seen != latest) {
+        format!(
+            "Bob has committed the value {latest} since Alice’s SELECT took her snapshot. At \
+             REPEATABLE READ, PostgreSQL then {}.",
+            script.evidence("refuses her UPDATE", CONCURRENT_UPDATE, latest),
+        )
     } else if script.is_locked {
-        "Bob has written the row and not yet committed, so he holds its lock. A writer waits for \
-         another writer."
+        let written = script.values[script.values.len() - 1];
+        format!(
+            "Bob has written {written} and not yet committed, so he holds the row’s lock. Alice’s \
+             UPDATE therefore {}.",
+            script.evidence("waits for him", "waits for Bob", written),
+        )
     } else if keeps_snapshot {
-        "Alice’s first SELECT or UPDATE takes her snapshot, and Bob has committed no change since \
-         then. A write that he has rolled back does not count."
+        format!(
+            "Alice’s first SELECT or UPDATE takes her snapshot. Bob has committed no change since \
+             then, so {}. A write that he has rolled back does not count.",
+            mark("her UPDATE succeeds", &[INCREMENT]),
+        )
     } else {
-        "Bob holds no lock on the row. Here an UPDATE works on the latest committed version, even \
-         if Alice has read an older one."
+        format!(
+            "Bob holds no lock on the row. Here an UPDATE {}, which is {latest}, even if Alice has \
+             read an older one.",
+            script.evidence("works on the latest committed value", INCREMENT, latest),
+        )
     };
     let items = vec![
         Item::new("It succeeds", "1 row"),
         Item::new("It waits", "waits"),
         Item::new("It fails", "error 40001"),
     ];
-    script.problem(INCREMENT, "What happens?", why, items)
+    script.problem(INCREMENT, "What happens?", &why, items)
 }
