@@ -2,7 +2,9 @@
 
 use std::hash::{Hash, Hasher};
 
+use super::statements::LATE_WRITE;
 use super::table::Timestamp;
+use crate::answers;
 use interleave_model::spec::{Response, Service, Transactions, TransactionsOp};
 use interleave_model::types::{NodeId, NodeNames};
 use interleave_model::view::{Head, MatrixRow, Spot, Tone};
@@ -79,10 +81,16 @@ impl Line {
             }
         };
         let asked = Transactions::print_op(op);
-        let full = format!("{asked} → {}", Transactions::print_out(&response.clone().into()));
+        let full = format!("{asked} → {}", answers::words(response));
         let (label, tone) = match response {
+            Response::Failed(why) if *why == LATE_WRITE => {
+                (asked + ": fails, too late", Tone::Violated)
+            }
             Response::Failed(_) => (asked + ": fails", Tone::Violated),
             Response::Ok if *op == TransactionsOp::Commit => (asked + " ✓", Tone::Settled),
+            Response::Ok if *op == TransactionsOp::Begin => {
+                (format!("{asked} → TS {timestamp}"), Tone::Neutral)
+            }
             Response::Ok | Response::Count(1) => (asked, Tone::Neutral),
             _ => (full.clone(), Tone::Neutral),
         };
