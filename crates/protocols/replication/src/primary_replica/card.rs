@@ -42,7 +42,7 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, PrimaryReplica>) -> Card 
     let version = format!("version {}", state.applied);
     card = card.on_request("version", CardLine::Text(version, Tone::Neutral));
     if let Some(read) = state.reads.first() {
-        let token = format!("token needs version {}", read.seen.1);
+        let token = format!("read waits for version {}", read.seen.1);
         card = card.on_request("token", CardLine::Text(token, Tone::Trying));
     }
     // Epochs matter from the first failover on.
@@ -59,7 +59,7 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, PrimaryReplica>) -> Card 
 }
 
 /// Adds the reads that wait for newer data, or else the writes that are not applied yet.
-fn waiting(card: Card, state: &State) -> Card {
+fn waiting(mut card: Card, state: &State) -> Card {
     if !state.reads.is_empty() {
         return card.about("waiting").text("a read waits", Tone::Trying);
     }
@@ -67,7 +67,11 @@ fn waiting(card: Card, state: &State) -> Card {
     let open = state.log.range(state.applied.max(last.saturating_sub(TAIL)), last);
     let writes = open.filter(|entry| entry.command != Command::NoOp);
     let chips: Vec<Chip> = writes.map(|entry| Chip::tentative(entry.command.short())).collect();
-    if chips.is_empty() { card } else { card.about("pending").sequence(chips) }
+    if !chips.is_empty() {
+        let name = if state.is_primary() { "pending" } else { "copy" };
+        card.push("pending", CardLine::Named(name.to_string(), chips));
+    }
+    card
 }
 
 /// The keys of the last writes in a log, the newest first.
@@ -105,7 +109,7 @@ pub(super) fn words(msg: &Msg) -> String {
             entries => format!("copy {} entries", entries.len()),
         },
         Msg::Confirm { upto: 0, .. } => "ok".to_string(),
-        Msg::Confirm { upto, .. } => format!("I have entry {upto}"),
+        Msg::Confirm { upto, .. } => format!("confirms write {upto}"),
         Msg::Diverged { .. } => "I lack earlier writes".to_string(),
         Msg::TakeOver { epoch, .. } => format!("may I lead epoch {epoch}?"),
         Msg::Agree { more: None, .. } => "agreed".to_string(),
