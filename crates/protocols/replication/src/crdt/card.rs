@@ -75,18 +75,18 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, Crdt>) -> Card {
 /// Offers what the merge works with: the likes of each device, and the additions of tags in force.
 fn with_insides(card: Card, document: &Document) -> Card {
     let net = |(more, less): &(u64, u64)| (i128::from(*more) - i128::from(*less)).to_string();
-    let counts: Vec<String> = document.likes.iter().map(net).collect();
+    // A row must not end between a name and its count.
+    let count =
+        |(device, likes): (usize, &(u64, u64))| format!("n{}:\u{a0}{}", device + 1, net(likes));
+    let counts: Vec<String> = document.likes.iter().enumerate().map(count).collect();
     let makers = document.tags.values.iter().map(|((device, _), _)| format!("n{}", device.0 + 1));
     let makers: Vec<String> = makers.collect();
     let additions = match makers.is_empty() {
         true => "no additions".to_string(),
         false => format!("added by {}", makers.join(", ")),
     };
-    card.on_request(
-        "counts",
-        CardLine::Text(format!("counts {}", counts.join(", ")), Tone::Neutral),
-    )
-    .on_request("additions", CardLine::Text(additions, Tone::Neutral))
+    card.on_request("counts", CardLine::Text(counts.join(", "), Tone::Neutral))
+        .on_request("additions", CardLine::Text(additions, Tone::Neutral))
 }
 
 /// Says whether the copies agree, once there has been an edit.
