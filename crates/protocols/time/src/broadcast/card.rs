@@ -3,7 +3,7 @@
 use super::{Broadcast, Msg, Order, Payload, State, TOKEN_HOLDER};
 use interleave_model::spec::Shortcut;
 use interleave_model::types::{NodeId, NodeNames};
-use interleave_model::view::{Card, Chip, Icon, Tone};
+use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
 use interleave_sim::protocol::Servers;
 
 /// A card shows this many deliveries: the last ones.
@@ -38,13 +38,19 @@ pub(super) fn card(engine: &Broadcast, node: NodeId, servers: &Servers<'_, Broad
     });
     let words = early.chain(state.unordered.iter().map(|(_, word)| word)).take(WAITING_MAX);
     let words: Vec<String> = words.map(|word| format!("“{word}”")).collect();
-    let card = card.about("held_back");
-    match state.waiting.len() + state.unordered.len() {
-        0 => card,
-        all if all == words.len() => {
-            card.value(Chip::tentative(format!("holds back {}", words.join(", "))))
-        }
-        all => card.value(Chip::tentative(format!("{all} held back"))),
+    let chip = Chip::tentative(match state.waiting.len() + state.unordered.len() {
+        0 => return card.on_request("held", held_earlier(state)),
+        all if all == words.len() => format!("holds back {}", words.join(", ")),
+        all => format!("{all} held back"),
+    });
+    card.about("held_back").value(chip.clone()).on_request("held", CardLine::Value(chip))
+}
+
+/// Unlike the line `held_back`, the line `held` stays when nothing waits any more.
+fn held_earlier(state: &State) -> CardLine {
+    match &*state.log.held {
+        Some(word) => CardLine::Text(format!("held back “{word}”"), Tone::Trying),
+        None => CardLine::Text("none held back".to_string(), Tone::Neutral),
     }
 }
 

@@ -152,6 +152,8 @@ pub struct State {
 pub struct Log {
     done: Unhashed<Chunks<Done>>,
     delivered: Unhashed<Chunks<(Name, Rc<str>)>>,
+    /// The last message that had to wait for its turn.
+    held: Unhashed<Option<Rc<str>>>,
 }
 
 /// A broadcast or a delivery.
@@ -208,7 +210,7 @@ impl Protocol for Broadcast {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] = &["delivered", "held_back"];
+    const TOPICS: &'static [&'static str] = &["delivered", "held_back", "held"];
     const ALARMS: &'static [&'static str] = &[Note::CopyDropped.id()];
     const FRESH_COMMAND: Option<FreshCommand> =
         Some(FreshCommand::new(NodeId(0), &["broadcast", "hello"], &[Note::Delivered.id()]));
@@ -418,6 +420,13 @@ impl Broadcast {
             .release(|from, envelope| self.has_its_turn(&state.vector, from, &envelope.vector))
         {
             self.on_turn(state, from, envelope, cx);
+        }
+        let early = state.waiting.firsts().find_map(|(_, envelope)| match &envelope.what {
+            Payload::Word(_, word) => Some(word.clone()),
+            Payload::SetOrder(_) => None,
+        });
+        if early.is_some() {
+            *state.log.held = early;
         }
         state.report_waiting(from, cx);
     }
