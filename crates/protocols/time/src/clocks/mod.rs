@@ -68,7 +68,7 @@ use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark, Value};
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::declare::Unhashed;
-use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::info::{Info, Knob, Params, StagePart};
 use interleave_sim::protocol::{Cx, Dashboard, Protocol, Question, Servers, TimerTag};
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::session::Setup;
@@ -172,6 +172,7 @@ impl Protocol for Clocks {
     const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const QUESTIONS: &'static [Question<Self>] = questions::QUESTIONS;
     const TOPICS: &'static [&'static str] = &["lamport", "vector", "hybrid"];
+    const PICTURES: &'static [StagePart] = &[StagePart::Picture(view::TOTAL_ORDER)];
     const NEEDS: &'static [Need] = &[Need::on(Param::EVERY.name, Param::SPONTANEOUS.name)];
     type State = State;
     type Msg = Message;
@@ -291,7 +292,7 @@ impl Protocol for Clocks {
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
-        view::picture(servers)
+        view::picture(&self.given, servers)
     }
 
     fn observe(

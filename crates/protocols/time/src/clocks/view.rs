@@ -2,6 +2,7 @@
 
 use std::cmp::Ordering;
 
+use super::given::Given;
 use super::{Clocks, Kind, Message, StampedEvent, Stamps, State};
 use interleave_blocks::clocks::lamport::Timestamp;
 use interleave_model::sort::SortShort;
@@ -14,6 +15,9 @@ use interleave_sim::protocol::Servers;
 
 /// The length of the list of the last events.
 const LISTED: usize = 12;
+
+/// The title of the picture that sorts the events.
+pub(super) const TOTAL_ORDER: &str = "total order";
 
 /// A process. Its generation is its Lamport time, so that equal times have the same colour.
 pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
@@ -101,12 +105,12 @@ fn cell(event: &StampedEvent, names: NodeNames) -> Cell {
     }
 }
 
-pub(super) fn picture(servers: &Servers<'_, Clocks>) -> Vec<Panel> {
-    vec![last_events(servers), compared(servers)]
+pub(super) fn picture(given: &[Given], servers: &Servers<'_, Clocks>) -> Vec<Panel> {
+    vec![last_events(servers), compared(servers), total_order(given, servers)]
 }
 
-/// The last events with their timestamps, in Lamport's total order.
-fn last_events(servers: &Servers<'_, Clocks>) -> Panel {
+/// The last events, in Lamport's total order.
+fn sorted<'a>(servers: &Servers<'a, Clocks>) -> Vec<(Timestamp, &'a StampedEvent)> {
     let mut events: Vec<(Timestamp, &StampedEvent)> = Vec::new();
     for state in servers.states {
         let own = state.journal.last.iter().rev().take(LISTED);
@@ -116,6 +120,38 @@ fn last_events(servers: &Servers<'_, Clocks>) -> Panel {
     }
     events.sort_short_by_key(|(at, _)| (at.time, at.process.0));
     events.drain(..events.len().saturating_sub(LISTED));
+    events
+}
+
+/// The last events by name, with only the two things that decide their order.
+fn total_order(given: &[Given], servers: &Servers<'_, Clocks>) -> Panel {
+    let row = |(at, event): &(Timestamp, &StampedEvent)| {
+        let process = servers.names.name(at.process);
+        let name = match given[at.process.index()].events.get(event.number as usize - 1) {
+            Some(name) => format!("event {name}"),
+            None => format!("{process}.{}", event.number),
+        };
+        let first = (event.number * 64 + u64::from(at.process.0)) * 2;
+        MatrixRow {
+            head: Head::node(name, at.process),
+            spots: vec![
+                Some(Spot::new(first, at.time.to_string()).generation(at.time)),
+                Some(Spot::new(first + 1, process)),
+            ],
+            marks: Vec::new(),
+        }
+    };
+    Panel::Matrix {
+        title: TOTAL_ORDER,
+        columns: ["timestamp", "process"].map(Head::new).to_vec(),
+        rows: sorted(servers).iter().map(row).collect(),
+        durable: true,
+    }
+}
+
+/// The last events with all their timestamps.
+fn last_events(servers: &Servers<'_, Clocks>) -> Panel {
+    let events = sorted(servers);
     let row = |(at, event): &(Timestamp, &StampedEvent)| {
         let Stamps { vector, hybrid, .. } = &event.stamps;
         let first = (event.number * 64 + u64::from(at.process.0)) * 4;
