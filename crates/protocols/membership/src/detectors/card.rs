@@ -61,6 +61,13 @@ fn monitor(protocol: &Detectors, state: &State, names: NodeNames) -> Card {
             Chip::new(format!("suspects {}", listed(&suspects, "server", names)), Tone::Suspect)
         }
     };
+    let card = match state.journal.mistaken {
+        Some(node) => {
+            let text = format!("wrongly suspected {}", names.name(node));
+            card.on_request("mistaken", CardLine::Text(text, Tone::Suspect))
+        }
+        None => card,
+    };
     let mistakes = counted(state.mistakes, "known mistake");
     card.about("opinion")
         .value(opinion)

@@ -34,6 +34,8 @@ pub(super) struct Journal {
     pub trails: Vec<VecDeque<News>>,
     /// Mistakes and detection times of other settings for the same heartbeats.
     pub ledger: Ledger,
+    /// The server of the latest known mistake.
+    pub mistaken: Option<NodeId>,
 }
 
 /// A heartbeat that was newer than all before.

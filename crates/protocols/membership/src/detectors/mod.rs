@@ -138,7 +138,7 @@ impl Protocol for Detectors {
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TOPICS: &'static [&'static str] =
-        &["opinion", "patience", "mistakes", "silence", "restarts"];
+        &["opinion", "patience", "mistakes", "silence", "restarts", "mistaken"];
     const ALARMS: &'static [&'static str] = &[Note::Suspected.id()];
     const NEEDS_DISKS: Option<&'static [&'static str]> = Some(&[]);
     const NEEDS: &'static [Need] = &[
@@ -379,6 +379,7 @@ impl Detectors {
             (true, true) => cx.report(Note::Back, || [from.into()]),
             (false, true) => {
                 state.mistakes += 1;
+                state.journal.mistaken = Some(from);
                 cx.report(Note::Mistake, || [from.into()]);
             }
             _ => {}
