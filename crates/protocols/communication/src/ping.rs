@@ -365,7 +365,7 @@ impl Protocol for Ping {
             let card = Card::new(Icon::Server, "answers", Tone::Following).about("answer");
             return match questions.iter().rfind(|question| question.to == node) {
                 None => card.text("not asked yet", Tone::Neutral),
-                Some(Question { took: None, .. }) => card.value(Chip::tentative("no answer yet")),
+                Some(Question { took: None, .. }) => card.value(Chip::tentative("no answer")),
                 Some(Question { took: Some(us), .. }) => {
                     let took = Unit::Time.show(*us as i64);
                     card.value(Chip::new(format!("answered in {took}"), Tone::Settled))
