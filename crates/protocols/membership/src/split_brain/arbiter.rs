@@ -4,6 +4,7 @@
 use super::info::Note;
 use super::{Msg, SplitBrain};
 use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::Cx;
 
 /// The configuration: which servers must store a write. The witness keeps it on stable storage.
@@ -56,6 +57,6 @@ impl SplitBrain {
         let other = NodeId(1 - from.0);
         cx.switch_off(other);
         cx.report(Note::SwitchedOff, || [other.into(), from.into()]);
-        cx.send(from, Msg::Off(order));
+        cx.send(from, Msg::Off(order, Unhashed(other)));
     }
 }

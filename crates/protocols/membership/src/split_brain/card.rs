@@ -18,7 +18,13 @@ pub(super) fn name(protocol: &SplitBrain, node: NodeId) -> Option<String> {
 
 pub(super) fn card(protocol: &SplitBrain, node: NodeId, servers: &Servers<'_, SplitBrain>) -> Card {
     match &*servers.states[node.index()] {
-        State::Server(server) => one_server(server, is_split(servers)),
+        State::Server(server) => {
+            let card = one_server(server, is_split(servers));
+            match belief(protocol, server, servers.names) {
+                Some(line) => card.on_request("belief", line),
+                None => card,
+            }
+        }
         State::Arbiter(config) => third(protocol.arbiter, config, servers.names),
     }
 }
@@ -45,6 +51,27 @@ fn one_server(server: &Server, is_split: bool) -> Card {
         (None, Role::Outdated) => card.about("mode").text("may lack writes", Tone::Suspect),
         (None, Role::Active | Role::Standby) => card,
     }
+}
+
+/// What a server believes about the other one after a timeout, unless a witness decides.
+fn belief(protocol: &SplitBrain, server: &Server, names: NodeNames) -> Option<CardLine> {
+    if protocol.arbiter == Arbiter::Stonith && server.change == Some(Change::Alone) {
+        return Some(CardLine::Text("waits for the switch".to_string(), Tone::Trying));
+    }
+    if server.role != Role::Alone {
+        return None;
+    }
+
+    let other = names.name(server.other());
+    let (text, tone) = match protocol.arbiter {
+        _ if protocol.no_arbiter => (format!("thinks {other} crashed"), Tone::Suspect),
+        Arbiter::Stonith if protocol.order_not_awaited => {
+            (format!("assumes {other} is off"), Tone::Suspect)
+        }
+        Arbiter::Stonith => (format!("knows {other} is off"), Tone::Neutral),
+        Arbiter::Witness | Arbiter::Quorum => return None,
+    };
+    Some(CardLine::Text(text, tone))
 }
 
 fn third(arbiter: Arbiter, config: &Config, names: NodeNames) -> Card {
@@ -96,7 +123,7 @@ pub(super) fn words(msg: &Msg, names: NodeNames) -> String {
         Msg::Config(Config { active, alone, .. }) => {
             format!("{} is active{}", names.name(*active), if *alone { ", alone" } else { "" })
         }
-        Msg::SwitchOff(_) => "turn the other off".to_string(),
-        Msg::Off(_) => "it is off".to_string(),
+        Msg::SwitchOff(_, target) => format!("turn off {}", names.name(target.0)),
+        Msg::Off(_, target) => format!("{} is off", names.name(target.0)),
     }
 }

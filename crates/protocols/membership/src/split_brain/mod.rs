@@ -55,6 +55,7 @@ use interleave_model::spec::Nothing;
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
 use interleave_sim::Need;
+use interleave_sim::declare::Unhashed;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::load::size_with;
 use interleave_sim::protocol::{Cx, Dashboard, Protocol, Servers, TimerTag};
@@ -104,6 +105,8 @@ type Epoch = u32;
 type WriteCount = u64;
 /// The number of an order to the power switch.
 type OrderNumber = u64;
+/// The server that an order is about, for display.
+type Target = Unhashed<NodeId>;
 
 interleave_sim::messages! {
     /// The messages. `Ask` without a change asks only for the configuration.
@@ -121,9 +124,9 @@ interleave_sim::messages! {
         /// These servers may continue.
         Config(Config) as reply,
         /// Cut the power of the other server.
-        SwitchOff(OrderNumber),
+        SwitchOff(OrderNumber, Target),
         /// It is off.
-        Off(OrderNumber) as reply,
+        Off(OrderNumber, Target) as reply,
     }
 }
 
@@ -171,7 +174,8 @@ impl Protocol for SplitBrain {
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
-    const TOPICS: &'static [&'static str] = &["writes", "mode", "vote", "unfinished", "stored"];
+    const TOPICS: &'static [&'static str] =
+        &["writes", "mode", "vote", "unfinished", "stored", "belief"];
     const ALARMS: &'static [&'static str] = &[info::Note::Silent.id()];
     const NEEDS: &'static [Need] =
         &[Need::one_of(Flaw::OrderNotAwaited.id(), Param::ARBITER.name, &["witness", "stonith"])];
@@ -218,14 +222,14 @@ impl Protocol for SplitBrain {
             (State::Arbiter(config), Msg::Ask(epoch, change)) => {
                 self.on_ask(config, from, epoch, change, cx);
             }
-            (State::Arbiter(_), Msg::SwitchOff(order)) => self.on_switch_off(from, order, cx),
+            (State::Arbiter(_), Msg::SwitchOff(order, _)) => self.on_switch_off(from, order, cx),
             (State::Server(server), Msg::Copy(copy)) => self.on_copy(server, copy, cx),
             (State::Server(server), Msg::Copied(epoch, count)) => {
                 self.on_copied(server, epoch, count, cx);
             }
             (State::Server(server), Msg::Hello(hello)) => self.on_hello(server, hello, cx),
             (State::Server(server), Msg::Config(config)) => self.on_config(server, config, cx),
-            (State::Server(server), Msg::Off(order)) => self.on_off(server, order, cx),
+            (State::Server(server), Msg::Off(order, _)) => self.on_off(server, order, cx),
             _ => {}
         }
     }

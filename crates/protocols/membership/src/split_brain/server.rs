@@ -5,6 +5,7 @@ use super::info::Note;
 use super::log::{Log, Write};
 use super::{ARBITER, Arbiter, Copy, Hello, Msg, SplitBrain, Timer};
 use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::Cx;
 
 /// One of the two servers.
@@ -64,7 +65,7 @@ impl Server {
         }
     }
 
-    fn other(&self) -> NodeId {
+    pub(super) fn other(&self) -> NodeId {
         NodeId(1 - self.me.0)
     }
 
@@ -177,7 +178,7 @@ impl SplitBrain {
 
     fn ask(&self, server: &Server, cx: &mut Cx<'_, Self>) {
         let msg = match self.arbiter {
-            Arbiter::Stonith => Msg::SwitchOff(server.orders),
+            Arbiter::Stonith => Msg::SwitchOff(server.orders, Unhashed(server.other())),
             _ => Msg::Ask(server.epoch, server.change),
         };
         cx.send(ARBITER, msg);

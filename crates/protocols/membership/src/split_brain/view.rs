@@ -195,7 +195,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
             let rest = if *alone { " alone" } else { " with its peer" };
             (Some(*of), names.name(*active) + rest, fields)
         }
-        Msg::SwitchOff(order) | Msg::Off(order) => {
+        Msg::SwitchOff(order, _) | Msg::Off(order, _) => {
             (None, format!("order {order}"), vec![count("order", *order)])
         }
     };
