@@ -24,7 +24,7 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, Coordination>) -> Card {
     };
     match &*servers.states[node.index()] {
         State::ServiceState(keeper) => service(keeper),
-        State::Client(client) => one_client(client, nodes),
+        State::Client(client) => one_client(client, nodes, servers.up[node.index()]),
     }
 }
 
@@ -58,7 +58,7 @@ fn service(keeper: &ServiceState) -> Card {
 }
 
 /// `nodes` are those of the service, which shows what a client does not know yet.
-fn one_client(client: &Client, nodes: &[Ephemeral]) -> Card {
+fn one_client(client: &Client, nodes: &[Ephemeral], is_up: bool) -> Card {
     let (role, _, tone) = view::role(client);
     let card = Card::new(Icon::Server, role, tone).about("own_node");
     let exists = |number| nodes.iter().any(|node| node.number == number);
@@ -70,7 +70,9 @@ fn one_client(client: &Client, nodes: &[Ephemeral]) -> Card {
     };
     let card = card.on_request("belief", belief);
     let card = match client.node {
-        0 => return card.text("knows no node", Tone::Neutral),
+        0 if !is_up => return card.text("forgot its node", Tone::Neutral),
+        0 if client.step == Step::Connects => return card.text("opens a session", Tone::Neutral),
+        0 => return card.text("asks for a node", Tone::Neutral),
         own if exists(own) => card.value(Chip::new(format!("has node {own}"), own_tone)),
         own => card.value(Chip::new(format!("lost node {own}"), Tone::Suspect)),
     };
