@@ -20,7 +20,7 @@ pub(super) static INFO: Info = Info {
         RoleInfo::new(
             "informed",
             "all_informed",
-            Tone::Trying,
+            Tone::Settled,
             "Knows the news, and no longer spreads it.",
         ),
         RoleInfo::new("spreader", "spreaders", Tone::Trying, "Knows the news and passes it on."),

@@ -12,8 +12,7 @@ pub(super) fn role(protocol: &Gossip, state: &State) -> (&'static str, char, Ton
     let spreads = protocol.style != Style::Rumour || !state.rumours.is_empty();
     match known(state).next() {
         Some(_) if spreads => ("spreader", 'S', Tone::Trying),
-        // Servers that know the news look alike, so that the others stand out.
-        Some(_) => ("informed", 'I', Tone::Trying),
+        Some(_) => ("informed", 'I', Tone::Settled),
         None => ("uninformed", 'U', Tone::Following),
     }
 }
