@@ -149,6 +149,11 @@ fn hidden(count: usize, at: u32, next: Option<u32>) -> bool {
     count > PARTS as usize && next.is_some_and(|next| part(next) == part(at))
 }
 
+/// The remainder of a key whose name is a number. If all keys are placed by it, the picture shows it.
+fn remainder(key: &Key, divisor: u64) -> Option<u64> {
+    key.name.parse::<u64>().ok()?.checked_rem(divisor)
+}
+
 fn ring(
     protocol: &ConsistentHashing,
     latest: &State,
@@ -159,6 +164,10 @@ fn ring(
     let names = servers.names;
     let before = change.map(|change| protocol.ring.place(protocol.scheme, &change.owners));
     let membership = &latest.layout.membership;
+    let divisor = membership.owners.len() as u64;
+    let has_remainders = protocol.scheme == Scheme::Modulo
+        && change.is_none()
+        && keys.iter().all(|(key, node)| remainder(key, divisor) == Some(u64::from(node.0)));
     let mut places = Vec::new();
     // Only two of the schemes have a ring. With the others, the place of a key has no meaning.
     if matches!(protocol.scheme, Scheme::Ring | Scheme::Bounded) {
@@ -207,6 +216,9 @@ fn ring(
         spot = spot.strong(former.is_some());
         if let Some(former) = former.filter(|_| keys.len() <= DESCRIBED_MAX) {
             spot = spot.tag(format!("from {}", names.name(former)));
+        }
+        if has_remainders {
+            spot = spot.tag(format!("mod {divisor} = {}", node.0));
         }
         let at = position(key.hash);
         places.push(RingPlace { at, token: false, spot: spot.of(Pointer::Node(*node)) });
@@ -335,19 +347,22 @@ fn lookup(latest: &State, servers: &Servers<'_, ConsistentHashing>) -> Option<Pa
     let names = servers.names;
     let (lookup, node) = last_lookup(servers)?;
     let holders = latest.layout.holders(lookup.key.hash);
-    let of = |id: u64, node: NodeId, what: &str| {
+    let of = |id: u64, node: NodeId, role: &str, what: &str| {
         let name = names.name(node);
-        Spot::new(id, &name).detail(format!("{what} {name}")).of(Pointer::Node(node))
+        Spot::new(id, format!("{role} {name}"))
+            .detail(format!("{what} {name}"))
+            .of(Pointer::Node(node))
     };
     let mut spots = vec![
-        of(0, lookup.client, "asked by"),
-        of(1, node, "done by").generation(owner(node)).tone(Tone::Settled),
+        of(0, lookup.client, "client", "asked by"),
+        of(1, node, "server", "done by").generation(owner(node)).tone(Tone::Settled),
     ];
     let others = holders.iter().filter(|holder| **holder != node);
-    spots.extend(
-        others.map(|other| of(owner(*other) + 1, *other, "copied to").generation(owner(*other))),
-    );
-    let row = ChainRow { head: Head::new(&*lookup.key.name), spots, joint: "then" };
+    spots.extend(others.map(|other| {
+        of(owner(*other) + 1, *other, "copy on", "copied to").generation(owner(*other))
+    }));
+    let row =
+        ChainRow { head: Head::new(format!("key {}", lookup.key.name)), spots, joint: "then" };
     Some(Panel::Chain { title: "latest request", rows: vec![row], durable: false })
 }
 
