@@ -2,12 +2,14 @@
 
 use super::contents::listed;
 use super::map::{Map, Scheme};
+use super::router::key_of;
+use super::slots::slot;
 use super::state::{Directory, Phase, Router, Shard, State, shards};
 use super::words::letter;
 use super::{DIRECTORY, Sharding};
 use interleave_blocks::phrases::counted;
 use interleave_model::sort::SortShort;
-use interleave_model::spec::{Records, Service, Shortcut};
+use interleave_model::spec::{Records, RecordsOp, Service, Shortcut};
 use interleave_model::types::{NodeId, NodeNames};
 use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
 use interleave_sim::protocol::Servers;
@@ -29,6 +31,7 @@ pub(super) const TOPICS: &[&str] = &[
     "changed",
     "requests",
     "longest_list",
+    "slot",
 ];
 /// A card offers its longest list of the index only if the shard has at most this many entries.
 const INDEXED_MAX: u64 = 64;
@@ -55,6 +58,13 @@ impl Sharding {
         };
         let card = match &router.map {
             Some(map) if self.scheme == Scheme::Range => self.with_ranges(card, map),
+            _ => card,
+        };
+        let card = match router.pending.values().next().map(|pending| &pending.op) {
+            Some(RecordsOp::Key(op)) if self.scheme == Scheme::Hash => {
+                let text = format!("{}: slot {}", key_of(op), slot(key_of(op)));
+                card.on_request("slot", CardLine::Value(Chip::new(text, Tone::Neutral)))
+            }
             _ => card,
         };
         let card = card.about("asked");

@@ -259,6 +259,6 @@ impl Pending {
     }
 }
 
-fn key_of(op: &KeyValueOp) -> &str {
+pub(super) fn key_of(op: &KeyValueOp) -> &str {
     KeyValue::part(op).unwrap_or_default()
 }
