@@ -114,8 +114,7 @@ pub fn card(protocol: &Discovery, node: NodeId, servers: &Servers<'_, Discovery>
 }
 
 /// Adds a list of instances, each with the reason why it is not used, if there is one. Entries that
-/// the node is wrong about come first, so that a small card shows them. Only their tone differs,
-/// because a word would read as something that the node knows.
+/// the node is wrong about come first, so that a small card shows them.
 fn with_list<'a>(
     card: Card,
     entries: impl Iterator<Item = (NodeId, Option<&'a str>)>,
@@ -125,8 +124,10 @@ fn with_list<'a>(
         let name = servers.names.name(instance);
         match (excluded, &servers.states[instance.index()].0) {
             (Some(why), _) => Chip::tentative(format!("{name} {why}")),
-            _ if !servers.up[instance.index()] => Chip::new(name, Tone::Violated),
-            (_, Node::Instance(it)) if it.is_broken => Chip::new(name, Tone::Violated),
+            _ if !servers.up[instance.index()] => Chip::new(format!("{name} dead"), Tone::Violated),
+            (_, Node::Instance(it)) if it.is_broken => {
+                Chip::new(format!("{name} broken"), Tone::Violated)
+            }
             _ => Chip::new(name, Tone::Settled),
         }
     };
