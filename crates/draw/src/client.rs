@@ -47,6 +47,9 @@ pub fn outcome(call: &Call) -> (String, Tone) {
     match &call.outcome {
         Outcome::Open => ("waiting".to_string(), Tone::Neutral),
         Outcome::Done { out, .. } if out == "ok" => (reply(out), Tone::Settled),
+        Outcome::Done { out, .. } if call.op.starts_with("propose ") => {
+            (format!("{out} chosen"), Tone::Client)
+        }
         // Whether an answer is good news is for the properties to say.
         Outcome::Done { out, .. } => (reply(out), Tone::Client),
         Outcome::Refused { .. } => ("refused".to_string(), Tone::Trying),

@@ -100,7 +100,8 @@ impl Frame<'_> {
         self.out.extend(strokes.elements());
     }
 
-    /// A line just after the events of each cut, with a short end across the outer lanes.
+    /// A line just after the events of each cut, with a short end across the outer lanes. What lies
+    /// inside the latest cut is tinted.
     pub fn cuts(&mut self, trace: &mut dyn Trace) {
         let past = self.picture.events.iter().filter(|event| event.number <= self.view.position);
         let after = |host: u32, x: f64| {
@@ -124,6 +125,11 @@ impl Frame<'_> {
             let corners = [&[first], &on_lanes[..], &[last]].concat();
             corners.windows(2).for_each(|pair| self.labels.avoid(pair[0], pair[1]));
             let middle: String = on_lanes.iter().map(|at| format!("L{at}")).collect();
+            if cut.last() == points.last() {
+                let start = |at: Point| self.lanes.point(0.0, self.lanes.split(at).1);
+                let inside = format!("M{}L{first}{middle}L{last}L{}Z", start(first), start(last));
+                self.out.push(Element::path(inside).fill(Colour::Settled).opacity(0.1));
+            }
             let line = Element::path(format!("M{first}{middle}L{last}"));
             self.out.push(line.stroke(Colour::Settled, 3.0).dashed(9.0, 4.0));
             let name = Line { text: "cut".to_string(), bold: true, colour: Colour::Settled };

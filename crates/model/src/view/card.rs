@@ -223,7 +223,7 @@ pub enum CardLine {
         chips: Vec<Chip>,
         /// How many of them precede the bar.
         after: usize,
-        /// What the bar means, in a word or two: `offset saved`.
+        /// What the bar means, in a word or two: `saved offset`.
         mark: String,
     },
     /// A sequence after its name.
