@@ -5,6 +5,7 @@
 
 use super::{Area, Colour, Element, Point, Shape, Subject};
 use interleave_model::types::NodeId;
+use interleave_model::view::writing::caseless;
 use interleave_scenario::staging::Phrase;
 use interleave_scenario::thing::{Part, Thing};
 use interleave_sim::info::StagePart;
@@ -229,7 +230,7 @@ impl<'a> Leaves<'a> {
 
 /// Returns words without the differences that an author cannot see or need not type.
 fn folded(words: &str) -> String {
-    words.to_lowercase().replace('\u{a0}', " ")
+    caseless(words).replace('\u{a0}', " ")
 }
 
 fn spanning(one: Area, other: Area) -> Area {

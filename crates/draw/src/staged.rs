@@ -6,6 +6,7 @@ use std::rc::Rc;
 use super::scene::{FullScene, SharedNode};
 use interleave_model::sort::SortShort;
 use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::writing::caseless;
 use interleave_model::view::{Card, CardLine, Cast, Field, Pins, Stack, Tone, stack};
 use interleave_scenario::staging::Staging;
 use interleave_scenario::thing::{Part, Thing};
@@ -76,7 +77,7 @@ impl FullScene {
         let told = |(flight, words): (&Flight, &str)| {
             let is_subject = || {
                 let first = words.split([' ', ',', ':']).next().unwrap_or_default();
-                wants(flight) == Some(true) || caption.to_lowercase().contains(first)
+                wants(flight) == Some(true) || caseless(caption).contains(first)
             };
             let recedes = match self.stream.is_empty() {
                 true => self.background.contains(&flight.name) && !is_subject(),
@@ -113,9 +114,9 @@ pub(super) fn direct_card(
     let wants = |part| staging.wants(Some(node), part);
     let is_own = |thing: &&Thing| thing.node.is_none_or(|other| other == node);
     let quoted = staging.shown().filter(is_own).filter(|it| it.part == Part::Whole);
-    let quoted: Vec<String> = quoted.map(|thing| thing.text.to_lowercase()).collect();
+    let quoted: Vec<String> = quoted.map(|thing| caseless(&thing.text)).collect();
     let is_quoted = |words: &str| {
-        let words = cast.retell(words).to_lowercase();
+        let words = caseless(&cast.retell(words));
         quoted.iter().any(|text| !text.is_empty() && words.contains(text))
     };
     let is_named = |topic| staging.shown().any(|thing| thing.part == Part::Topic(topic));

@@ -142,6 +142,7 @@ fn Editor(props: &EditorProps) -> Html {
     let original = props.original.as_ref().filter(|original| original.markdown == draft.text);
     html! {
         <div class="write" data-pane={pane.name()}>
+            <style>{include_str!("editor.css")}{include_str!("course/panes.css")}</style>
             <header>
                 <a class="brand needs-site" href="./">{"Interleave"}</a>
                 <h1>{heading}</h1>

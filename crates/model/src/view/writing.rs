@@ -14,6 +14,14 @@ const UNSPACED_LETTER_MS: u32 = 60;
 /// and an extension, the name stays below the 255 bytes that file systems allow.
 const FILE_STEM_MAX: usize = 60;
 
+/// Returns a text in the form in which two texts are compared whatever their capitals.
+// `str::to_lowercase` needs large tables to choose between the two sigmas, which count as one here.
+#[doc(hidden)]
+pub fn caseless(text: &str) -> String {
+    let letters = text.chars().flat_map(char::to_lowercase);
+    letters.map(|letter| if letter == 'ς' { 'σ' } else { letter }).collect()
+}
+
 /// Returns true for the square characters of Chinese, Japanese and Korean, and for emoji.
 pub fn is_wide(letter: char) -> bool {
     letter.width() == Some(2)
@@ -141,6 +149,15 @@ mod tests {
 
     fn at_most(letters: usize) -> impl Fn(&str) -> bool {
         move |line| line.chars().filter(|&c| !is_zero_width(c)).count() <= letters
+    }
+
+    #[test]
+    fn capitals_do_not_count_in_any_script() {
+        for (one, other) in [("Zürich", "ZÜRICH"), ("οδος", "ΟΔΟΣ"), ("Київ", "КИЇВ")]
+        {
+            assert_eq!(caseless(one), caseless(other));
+        }
+        assert_ne!(caseless("Zürich"), caseless("Zurich"));
     }
 
     #[test]

@@ -5,6 +5,7 @@ use super::cursor::{Cursor, Read, find_role, looks_like_node};
 use super::lex::{Lexed, Token};
 use super::spelling::VERBS;
 use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::writing::caseless;
 use interleave_sim::info::Info;
 use interleave_sim::session::Setup;
 
@@ -33,7 +34,7 @@ pub fn read_name<'a>(
         ("the name is too long", format!("at most {NAME_MAX} letters"))
     } else if words.iter().any(|word| word.is_empty() || !word.chars().all(is_plain)) {
         ("the name has other characters than letters, digits, `-` and `.`", "`Alice`".to_string())
-    } else if ids.find(&name.to_lowercase()).is_some()
+    } else if ids.find(&caseless(name)).is_some()
         || given.any(|(other, it)| other != node && it == words)
     {
         ("the name belongs to another node", "a name of its own".to_string())
@@ -110,7 +111,7 @@ pub fn with_id<'l, 'g>(
         _ => None,
     });
     let mut named = own.chain(ids.all().filter_map(|node| Some((node, job(node)?))));
-    let (node, _) = named.find(|(_, name)| name.to_lowercase() == word.to_lowercase())?;
+    let (node, _) = named.find(|(_, name)| caseless(name) == caseless(word))?;
 
     let mut respelled = lexed.clone();
     respelled.tokens[place].text = format!("{}{field}", ids.name(node)).into();

@@ -11,6 +11,7 @@
 use super::action::{Delay, Target};
 use super::setup::{LinkConditions, Setup};
 use interleave_model::types::{MILLISECOND, NodeId, Time};
+use interleave_model::view::writing::caseless;
 
 /// The most regions of a scenario.
 pub const MAX_REGIONS: usize = 8;
@@ -63,7 +64,7 @@ impl Region {
 /// Returns true if two names differ at most in their capitals.
 pub fn same_name(one: &str, other: &str) -> bool {
     one.eq_ignore_ascii_case(other)
-        || !one.is_ascii() && !other.is_ascii() && one.to_lowercase() == other.to_lowercase()
+        || !one.is_ascii() && !other.is_ascii() && caseless(one) == caseless(other)
 }
 
 /// Returns the index of the region with a name.

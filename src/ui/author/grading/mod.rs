@@ -144,6 +144,7 @@ fn Grading(props: &GradingProps) -> Html {
     let is_waiting = state.assignment.is_none() && !state.sources.is_empty();
     html! {
         <div class="grading">
+            <style>{include_str!("grading.css")}</style>
             <header>
                 <a class="brand needs-site" href="./">{"Interleave"}</a>
                 <h1>{"Grade hand-ins"}</h1>
