@@ -53,7 +53,7 @@ pub fn words(msg: &Msg) -> String {
         Msg::Call { call, .. } => format!("run call {}", call.number),
         Msg::Return { call } => format!("{} is done", call.number),
         Msg::Failure { call } => format!("{} failed", call.number),
-        Msg::Restarted { call, .. } => format!("{}? I restarted", call.number),
+        Msg::Restarted { call, .. } => format!("call {}: I restarted", call.number),
     }
 }
 

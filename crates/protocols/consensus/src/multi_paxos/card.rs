@@ -62,7 +62,7 @@ pub(super) fn words(msg: &Msg) -> String {
         Msg::Promise(promise) => match &promise.accepted[..] {
             [] => format!("I promise {}", promise.ballot),
             [(slot, proposal)] => format!("yes, slot {slot} has {}", proposal.command.short()),
-            accepted => format!("promised, I have {} slots", accepted.len()),
+            accepted => format!("yes, I report {} slots", accepted.len()),
         },
         Msg::Accept(accept) => format!("slot {}: accept {}?", accept.slot, accept.command.short()),
         Msg::Accepted(accepted) => format!("accepted slot {}", accepted.slot),

@@ -42,7 +42,7 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, PrimaryReplica>) -> Card 
     let version = format!("version {}", state.applied);
     card = card.on_request("version", CardLine::Text(version, Tone::Neutral));
     if let Some(read) = state.reads.first() {
-        let token = format!("read waits for version {}", read.seen.1);
+        let token = format!("read waits for version\u{a0}{}", read.seen.1);
         card = card.on_request("token", CardLine::Text(token, Tone::Trying));
     }
     // Epochs matter from the first failover on.
