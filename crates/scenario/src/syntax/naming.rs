@@ -34,7 +34,7 @@ pub fn read_name<'a>(
         ("the name is too long", format!("at most {NAME_MAX} letters"))
     } else if words.iter().any(|word| word.is_empty() || !word.chars().all(is_plain)) {
         ("the name has other characters than letters, digits, `-` and `.`", "`Alice`".to_string())
-    } else if ids.find(&caseless(name)).is_some()
+    } else if ids.find(&caseless(&name)).is_some()
         || given.any(|(other, it)| other != node && it == words)
     {
         ("the name belongs to another node", "a name of its own".to_string())
