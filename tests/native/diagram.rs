@@ -437,3 +437,13 @@ fn a_chain_leads_to_every_event_of_the_causal_future_and_to_no_other() {
         assert!(chain.windows(2).all(|pair| precedes(pair[1], pair[0])), "{chain:?}");
     }
 }
+
+#[test]
+fn a_named_event_names_the_sending_and_not_its_timestamps() {
+    let text = "interleave 1\nclocks nodes=2 spontaneous=off\ngiven n2 name Q\n\
+        given n1 events a\ngiven n2 events b\nat 0.1s n1 send n2\nuntil 1s\n";
+    let mut run = session(text, 1_000_000);
+    let mut trace = recorded(&mut *run);
+    let last = trace.count();
+    assert_eq!(trace.describe(last)[0], "Q gets the message of event a (event b)");
+}

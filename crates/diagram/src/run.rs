@@ -90,6 +90,13 @@ impl Recorded<'_> {
         names.get(earlier.take(names.len()).count()).cloned()
     }
 
+    /// The given name of the event whose message an event receives.
+    fn name_of_sending(&mut self, event: &Event) -> Option<String> {
+        let EventKind::Receive { .. } = event.kind else { return None };
+        let sending = self.run.event(event.cause?)?;
+        self.given_name(&sending)
+    }
+
     /// A message that ends, or was lost, at an event.
     fn message(&mut self, sent: u64, (from, to): (NodeId, NodeId), delivery: Delivery) -> Message {
         // Messages sent before the first event were sent at the start.
@@ -218,10 +225,13 @@ impl Trace for Recorded<'_> {
         let Some(event) = self.run.event(number) else { return Default::default() };
         let cast = self.run.cast();
         let [what, details] = (self.describe)(&event, info, names).map(|line| cast.retell(&line));
-        match self.given_name(&event) {
-            Some(name) => [format!("{what} (event {name})"), details],
-            None => [what, details],
-        }
+        let Some(name) = self.given_name(&event) else { return [what, details] };
+        // The contents of the message would give away the timestamps that a task asks for.
+        let what = match self.name_of_sending(&event).zip(event.node) {
+            Some((sent, node)) => format!("{} gets the message of event {sent}", cast.name(node)),
+            None => what,
+        };
+        [format!("{what} (event {name})"), details]
     }
 
     fn captions(&mut self, number: u64) -> Vec<String> {
