@@ -88,6 +88,7 @@ test('the editor names the lines of errors, and loses no draft', async ({ open, 
     await page.getByRole('button', { name: `line ${text.split('\n').indexOf(marked) + 1}: ` }).click();
     assert.equal(await field(page).evaluate((it) => it.value.slice(it.selectionStart, it.selectionEnd)), marked);
     assert.equal(await page.locator('.write-lines .error').textContent(), marked);
+    assert.equal(await page.locator('.write-lines .error').getAttribute('value'), String(text.split('\n').indexOf(marked) + 1));
   }
   assert.deepEqual(await axe({ iframes: false }), []);
   await button(page, 'Share').click();

@@ -42,7 +42,8 @@ pub fn TextArea(props: &TextAreaProps) -> Html {
                 <div>
                     <ol aria-hidden="true">
                         for (number, line) in (1..).zip(text.splitn(LINES_MAX + 2, '\n')) {
-                            <li class={mark(number)}>{line.to_string()}</li>
+                            // Chromium keeps the old numbers when many items leave the start of a list.
+                            <li value={number.to_string()} class={mark(number)}>{line.to_string()}</li>
                         }
                     </ol>
                     <textarea id={FIELD} aria-label="The lesson in Markdown" value={text.clone()}
