@@ -152,6 +152,23 @@ test('a reloaded lesson keeps its picture in view, and its paper has every step'
   assert.ok(await page.locator('.lesson-text figure svg').first().isVisible(), 'a problem has its picture');
 });
 
+test('the paper of an own lesson has the whole step while its task is open', PHONE, async (fixture) => {
+  const { page } = fixture;
+  await visit(fixture);
+  await hearOut(page);
+  await page.emulateMedia({ media: 'print' });
+  const parts = await page.locator('.lesson :is(h1, h2, .beats > p, .question)').all();
+  assert.ok(parts.length > 4);
+  for (const part of parts) assert.ok((await part.boundingBox()).width > 20, await part.textContent());
+});
+
+test('without scripts, the text of a lesson is on the first screen', { javaScriptEnabled: false },
+  async ({ page, server, expectProblem }) => {
+    expectProblem(/interleave\.js: csp/);
+    await page.goto(`${server.root}lessons/who-is-in-charge/`);
+    assert.ok((await page.locator('.lesson-text h2').first().boundingBox()).y < 400);
+  });
+
 for (const subject of ['raft', 'paxos', 'clocks', 'hashing', 'mvcc']) {
   test(`a round of ${subject} fits a phone, and leads to the next one`, PHONE, async ({ open, page }) => {
     await open({ hash: `#/practice/${subject}/41` });
