@@ -28,6 +28,8 @@ const LEASH: (f64, f64) = (48.0, 72.0);
 const ON_PATH: (f64, f64) = (12.0, 11.0);
 /// With more messages than this on an author's stage, a broadcast says its words only once.
 const FEW: usize = 4;
+/// The part of its way after which a message is about to arrive.
+const ARRIVING: f64 = 0.75;
 /// The side of the square that is kept free for the head of an arrow.
 const ARROWHEAD: f64 = 9.0;
 /// The opacity of a message in the background.
@@ -378,7 +380,11 @@ fn say_directed(pills: &mut [Pill<'_>], words: &[&str], scene: &Scene, space: &m
                         Reach::Anywhere => pill.says_all() || pill.has_stamp(),
                     }
             };
-            if pills.iter().enumerate().any(says_it) {
+            // The last message of a broadcast to lose its words would flash them somewhere else.
+            let is_arriving = pills[nth].is_passing && pills[nth].part > ARRIVING;
+            let is_broadcast = words.iter().filter(|it| **it == words[nth]).count() > 1;
+            let stays_on_path = is_arriving && is_broadcast && !matches!(reach, Reach::OnPath);
+            if stays_on_path || pills.iter().enumerate().any(says_it) {
                 continue;
             }
             let pill = &mut pills[nth];
