@@ -9,6 +9,7 @@ use js_sys::Math;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent, MouseEvent, PointerEvent, WheelEvent};
 
+use super::blank;
 use super::live::LiveDiagram;
 use super::text::{self, Direction};
 use crate::draw::{Point, between};
@@ -16,7 +17,6 @@ use crate::player::panes::MenuStyle;
 use crate::player::passage::Sequel;
 use crate::player::spacetime::Command;
 use crate::ui::components::menu;
-use crate::ui::hooks::browser;
 use crate::ui::state::store::{self, Store};
 
 /// The factor between two steps of the zoom.
@@ -157,7 +157,10 @@ impl Input {
         let passage = self.store.scene().passage.clone();
         // Selecting an event would rewind the step, and colour the answer to its question.
         if passage.is_some_and(|it| it.is_told() && it.sequel == Sequel::None) {
-            return self.live.event_at(at).into_iter().for_each(|number| self.choose(number));
+            let Some(number) = self.live.event_at(at) else { return };
+            let button =
+                self.store.read(|player| player.trace(|trace| blank::button(trace, number)));
+            return button.iter().for_each(HtmlElement::click);
         }
         let acts = self.store.page().diagram.log.is_none() && menu::is_offered(&self.store.query());
         if let Some(what) = self.live.item_at(at).filter(|_| acts && !event.shift_key()) {
@@ -174,15 +177,6 @@ impl Input {
             Some(number) => text::select(&self.store, number),
             None if event.shift_key() => {}
             None => self.send(Command::Select(None)),
-        }
-    }
-
-    /// Presses the button that the blank of a problem has for an event, if it has one.
-    fn choose(&self, number: u64) {
-        let name = self.store.read(|player| player.trace(|trace| trace.captions(number).pop()));
-        let button = name.and_then(|name| browser::first(&format!(".blank [data-item='{name}']")));
-        if let Some(button) = button.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
-            button.click();
         }
     }
 

@@ -4,6 +4,7 @@ use std::cell::{Cell, RefCell};
 
 use web_sys::HtmlCanvasElement;
 
+use super::blank;
 use crate::diagram::camera::{Axis, Camera};
 use crate::diagram::run::Recorded;
 use crate::diagram::trace::InFlight;
@@ -129,6 +130,9 @@ impl LiveDiagram {
             player.trace(|trace| {
                 let mut elements = diagram.draw(trace, &lanes, &view);
                 light(&mut elements, None, &staging.phrases);
+                for number in blank::chosen(trace) {
+                    elements.extend(diagram.ring(&lanes, number));
+                }
                 if let Some(number) = self.hovered.get() {
                     let [what, _] = trace.describe(number);
                     elements.extend(diagram.tooltip(&lanes, number, &what));

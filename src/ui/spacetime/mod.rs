@@ -4,6 +4,7 @@
 //! [`crate::draw::spacetime`] draws it; this folder puts the drawing on a canvas, moves along the
 //! time axis and says the same in words.
 
+mod blank;
 mod input;
 mod live;
 mod text;

@@ -134,6 +134,13 @@ impl Diagram {
         self.columns.at(position).map_or(moment, |last| last.max(moment))
     }
 
+    /// Draws a ring around an event, or nothing if the event is out of view.
+    #[doc(hidden)]
+    pub fn ring(&self, lanes: &Lanes, number: u64) -> Option<Element> {
+        let (x, event) = (self.columns.at(number)?, self.window.event(number)?);
+        Some(Element::circle(lanes.at(x, event.host), 9.0).stroke(Colour::Ink, 3.0))
+    }
+
     /// Draws a text above an event, or nothing if the event is out of view.
     pub fn tooltip(&self, lanes: &Lanes, number: u64, text: &str) -> Option<Element> {
         let (x, event) = (self.columns.at(number)?, self.window.event(number)?);
