@@ -30,7 +30,7 @@ for (const [define, name, screen, press] of [
     await press(button(page, 'Close the form'));
     await says(page, '#lesson-machines', /3 of at most 4/);
     await press(button(page, 'Test the design'));
-    await says(page, '#lesson-result', /load\.errors < 1%.*one App server is the next bottleneck/s);
+    await says(page, '#lesson-result', /load\.errors < 1%.*App server has become the bottleneck/s);
 
     await press(card(page, 'App'));
     await press(button(page, 'More Replicas'));

@@ -7,7 +7,7 @@ import { assert, project, ready, test } from './support.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const COURSE = readFileSync(join(project, 'crates/lesson/course.txt'), 'utf8');
-const LESSONS = [...COURSE.matchAll(/^lesson: (.+)$/gm)].map(([, id]) => id);
+const LESSONS = [...COURSE.matchAll(/^lesson: (\S+)/gm)].map(([, id]) => id);
 
 const row = (page, id) => page.locator(`[data-lesson=${id}]`);
 const target = (page) => page.locator('#continue').getAttribute('href');
