@@ -1,8 +1,10 @@
 // Goes through the pages of a step that is told in beats, and measures them.
 
+import { setTimeout } from 'node:timers/promises';
 import { assert, eventually } from './support.mjs';
 
 const CLICK = (button) => button.click();
+const DOUBLE_TAP_MS = 600;
 
 /** Goes to the last page of the present step, and calls `look` on every page. */
 export async function hearOut(lesson, press = CLICK, look = () => {}) {
@@ -25,7 +27,10 @@ export async function fillIn(lesson, press = CLICK) {
   const first = lesson.locator('.blank :is(.choice, select)').first();
   if (await lesson.locator('.blank select').count() > 0) await first.selectOption('1');
   else await press(first);
-  if (await lesson.locator('#lesson-check').count() > 0) await press(lesson.locator('#lesson-check'));
+  if (await lesson.locator('#lesson-check').count() === 0) return;
+  await press(lesson.locator('#lesson-check'));
+  // *Continue* takes the button's place, and ignores the second half of a double tap.
+  if (press !== CLICK) await setTimeout(DOUBLE_TAP_MS);
 }
 
 /** Checks that a page needs no scrolling, with text of at least 12 px and targets of 44 px. */

@@ -129,6 +129,32 @@ test('a tap on an event chooses it, and neither rewinds nor colours the diagram'
   assert.equal(await page.locator('#app').getAttribute('data-time'), time);
 });
 
+test('an event that is chosen is marked in the diagram', async ({ open, page }) => {
+  await open({ hash: '#/practice/clocks-concurrent/7' });
+  const choice = page.locator('.lesson[data-engines] .blank .choice').first();
+  const picture = () => page.locator('.spacetime canvas').evaluate((canvas) => canvas.toDataURL());
+  const frame = () => page.evaluate(() => new Promise((done) => { requestAnimationFrame(() => requestAnimationFrame(done)); }));
+  await choice.click();
+  await frame();
+  const marked = await picture();
+  await choice.click();
+  await eventually(async () => assert.notEqual(await picture(), marked));
+  await choice.click();
+  await eventually(async () => assert.equal(await picture(), marked));
+});
+
+test('a double click on Check or Skip counts once', async ({ open, page }) => {
+  await open({ hash: '#/practice/clocks-concurrent/17' });
+  await page.locator('.lesson[data-engines] .blank .choice').first().click();
+  await page.locator('#lesson-check').dblclick({ delay: 50 });
+  await page.locator('#lesson-result strong').waitFor();
+  await page.locator('.lesson-head').getByText(/^1 of/).first().waitFor();
+
+  await open({ hash: '#/practice/paxos-value/5' });
+  await button(page, 'Skip').dblclick({ delay: 50 });
+  await page.locator('.lesson-head').getByText(/^2 of/).first().waitFor();
+});
+
 test('a finger that just misses a small node still picks it', PHONE, async ({ open, page }) => {
   await open({ hash: '#/practice/hashing-copies/1' });
   await page.locator('.lesson[data-engines] .blank').waitFor();

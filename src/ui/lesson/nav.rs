@@ -94,7 +94,7 @@ pub fn foot(visit: &Rc<Visit>, way: Option<Way>, is_playing: bool) -> Html {
         <nav class="lesson-nav" aria-label={label(language, words::LESSON)}>
             if visit.has_page_before() {
                 <button type="button" id="lesson-back" class="small"
-                    onclick={visit.on(Visit::back)}>{say(language, words::BACK)}</button>
+                    onclick={visit.on_press(false, Visit::back)}>{say(language, words::BACK)}</button>
             }
             if awaits_play {
                 <button type="button" id="lesson-play" class="primary" onclick={visit.on(Visit::play)}
@@ -106,18 +106,19 @@ pub fn foot(visit: &Rc<Visit>, way: Option<Way>, is_playing: bool) -> Html {
                 <span class="tools">{tools(visit)}</span>
             }
             if visit.has_next_page() || !progress.is_last() {
-                <button type="button" {id} onclick={visit.on(Visit::forward)}
+                <button type="button" {id}
+                    onclick={visit.on_press(is_quiet && visit.is_told(), Visit::forward)}
                     class={if is_quiet { "small" } else { "primary" }}>
                     {say(language, word)}
                 </button>
             } else if !awaits_check {
-                {onward(progress.full_lesson(), way)}
+                {onward(progress.full_lesson(), way, is_quiet)}
             }
             if awaits_check {
                 // No problem has an empty answer, so a second tap on *Continue* hands in none.
                 <button type="button" id="lesson-check" class="primary"
                     disabled={!visit.is_ready() || visit.entered.get() == 0}
-                    onclick={visit.on(|visit| visit.answer(visit.entered.get()))}>
+                    onclick={visit.on_press(true, |visit| visit.answer(visit.entered.get()))}>
                     {say(language, words::CHECK)}
                 </button>
             }
@@ -144,11 +145,18 @@ fn tools(visit: &Rc<Visit>) -> Html {
 }
 
 /// The way on from the last step.
-fn onward(lesson: &FullLesson, way: Option<Way>) -> Html {
+fn onward(lesson: &FullLesson, way: Option<Way>, is_quiet: bool) -> Html {
     let language = &lesson.language;
     if let Some(round) = lesson.round() {
+        // A double tap on the button that was here before must not leave the round.
+        let onclick = |event: MouseEvent| {
+            if event.detail() == 2 {
+                event.prevent_default();
+            }
+        };
         return html! {
-            <a class="primary" href={browser::base() + &round.next().address()}>
+            <a class={if is_quiet { "small" } else { "primary" }} {onclick}
+                href={browser::base() + &round.next().address()}>
                 {say(language, words::MORE_PROBLEMS)}
             </a>
         };

@@ -42,6 +42,8 @@ pub struct Visit {
     pub entered: Cell<usize>,
     /// What happens in the run that decides on that answer, if it has a run of its own.
     pub story: RefCell<Option<String>>,
+    /// True if the last press in the row of *Back* and *Continue* has ended a task.
+    has_ended_task: Cell<bool>,
     /// The earliest time at which a playing run is judged again.
     judge_at: Cell<f64>,
     /// True once the run has reached the time at which the present step rests.
@@ -80,7 +82,7 @@ impl Visit {
         }
         let progress = RefCell::new(progress);
         let (turns, page, judge_at, is_played, challenge, draft, seen) = Default::default();
-        let (entered, story) = Default::default();
+        let (entered, story, has_ended_task) = Default::default();
         Visit {
             store,
             progress,
@@ -89,6 +91,7 @@ impl Visit {
             page,
             entered,
             story,
+            has_ended_task,
             judge_at,
             is_played,
             challenge,
@@ -105,6 +108,23 @@ impl Visit {
     pub fn on(self: &Rc<Self>, act: impl Fn(&Visit) + 'static) -> Callback<MouseEvent> {
         let visit = self.clone();
         Callback::from(move |_| act(&visit))
+    }
+
+    /// Returns a click handler for the row of *Back* and *Continue*. When a press ends a task, another
+    /// button takes the place of the pressed one, and must not get the second half of a double tap.
+    pub fn on_press(
+        self: &Rc<Self>,
+        ends_task: bool,
+        act: impl Fn(&Visit) + 'static,
+    ) -> Callback<MouseEvent> {
+        let visit = self.clone();
+        Callback::from(move |event: MouseEvent| {
+            if visit.has_ended_task.get() && event.detail() == 2 {
+                return;
+            }
+            visit.has_ended_task.set(ends_task);
+            act(&visit);
+        })
     }
 
     /// Changes the progress, stores changed results, and renders the pane.
