@@ -84,7 +84,7 @@ test('every scenario, system and lesson has a page that needs no program', { jav
     await page.goto(`${server.root}systems/raft/`);
     await page.getByRole('link', { name: 'The leader crashes. Which server takes over?' }).click();
     for (const answer of await page.getByText('Show the answer').all()) await answer.click();
-    await page.getByText('of 5 are a majority').first().waitFor();
+    await page.getByText('Five servers tolerate only two failures').first().waitFor();
     await page.goto(`${server.root}scenarios/raft-figure-8/`);
     await page.getByRole('link', { name: 'Run it' }).waitFor();
   });

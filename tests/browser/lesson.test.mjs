@@ -43,7 +43,7 @@ async function watch(page, press) {
 const areLit = (page, marks = []) => eventually(async () => {
   const lit = await page.locator('.stage .lit').evaluateAll((all) => all.map(({ dataset }) => Number(dataset.phrase)));
   const isDiagram = await page.locator('#stage-lanes').count() > 0;
-  const mayBePainted = ({ things }) => (isDiagram ? things !== 'remark' : /^$|messages|timer|[A-Z]\w*(,|$)/.test(things));
+  const mayBePainted = ({ things }) => (isDiagram ? things !== 'remark' : /^$|messages|\bmessage$|timer|[A-Z]\w*(,|$)/.test(things));
   assert.deepEqual(marks.filter((mark, number) => !lit.includes(number) && !mayBePainted(mark)), []);
 });
 

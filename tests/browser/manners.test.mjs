@@ -32,7 +32,7 @@ for (const [query, width] of [['', 1_100], ['?embed=1', 720], ['?embed=1', 390]]
 
       // The whole frame is in view. The next step and its result scroll only within it.
       await page.evaluate(() => scrollTo(0, 1_900));
-      await nextStep(frame);
+      for (let step = 0; step < 3; step += 1) await nextStep(frame);
       await hearOut(frame);
       await frame.locator('.predict .choice').first().waitFor();
       assert.equal(await frame.evaluate(() => document.activeElement.id), 'lesson-step');
