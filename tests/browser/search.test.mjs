@@ -44,7 +44,7 @@ test('the usual name of a topic finds its lesson', () => {
     'split brain': 'when-the-network-splits',
     'log replication': 'what-happens-to-my-write',
     heartbeat: 'who-is-in-charge',
-    'lost update': 'which-edit-came-first',
+    'lost update': 'locks-or-snapshots',
     causality: 'what-happened-before-what',
     'vector clock': 'which-edit-came-first',
     'write skew': 'nobody-on-call',
