@@ -219,7 +219,7 @@ pub const BINDINGS: &[Binding] = &[
         &[],
         None,
         "PageDown, PageUp",
-        "While presenting, like the arrows: next or previous caption, or step of a lesson",
+        "While presenting, like the arrows: next or previous caption, or page of a lesson",
         KeyAction::PassThrough,
     ),
     key(&["f", "F"], "F", "Scroll the selection into view", KeyAction::Reveal),

@@ -1,6 +1,6 @@
 // A lecturer's own course: put together in the page, shared, taken by students, and printed.
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -173,7 +173,9 @@ test('a course works as one file without a network', async (lecturer) => {
 
 test('a handout has pictures, and solutions on request', async (lecturer) => {
   const { page } = lecturer;
-  await write(lecturer, COURSE);
+  // Only today's lessons have pages on the site.
+  const latest = readdirSync(join(project, 'crates/lesson/editions')).length;
+  await write(lecturer, COURSE.replace('lang: de', `lang: de\nedition: ${latest}`));
   await button(page, 'Handout').click();
   const handout = page.frameLocator('#handout');
   await handout.getByText('What do the followers do?').waitFor();

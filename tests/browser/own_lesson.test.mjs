@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { hearOut } from './beats.mjs';
 import { assert, eventually, project, test } from './support.mjs';
 
 const read = (path) => readFileSync(join(project, path), 'utf8');
@@ -147,7 +148,7 @@ test('on a phone the preview follows the text and the cursor', PHONE, async ({ o
   await page.keyboard.type('Typed here.');
   await reviewed(page);
   await button(page, 'Preview').tap();
-  await preview(page).getByText('Typed here.').waitFor();
+  await preview(page).locator('.beat').getByText('Typed here.').waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
 });
 
@@ -200,6 +201,7 @@ test('hostile text stays text, also in one file from a disk', async (lecturer) =
   assert.equal(await page.locator('.lesson h1').textContent(), markup);
   const links = await page.locator('.lesson-body a').evaluateAll((all) => all.map((a) => [a.text, a.target, a.rel]));
   assert.deepEqual(links, [['b', '_blank', 'noopener noreferrer']]);
+  await hearOut(page);
   await predict(page, 'They keep their leader');
   assert.equal(await page.locator('.lesson :is(img, script)').count(), 0);
   assert.equal(await page.title(), markup);

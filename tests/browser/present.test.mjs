@@ -31,12 +31,19 @@ test('a clicker goes by caption, in full screen and large type', QUICK, async ({
   await app().locator('#app[data-step="1"]').waitFor();
 });
 
-test('in a lesson the keys go by step', async ({ open, app, page }) => {
+test('in a lesson the keys go by sentence, and then by step', async ({ open, app, page }) => {
   await open({ path: 'lessons/who-is-in-charge/', hash: '' });
   await button(app, 'Present').click();
-  for (const [key, step] of [['PageDown', 2], ['ArrowDown', 3], ['PageUp', 2]]) {
+  const pages = [
+    ['PageDown', '.beat:has-text("no leader yet")'],
+    ['ArrowDown', '.beat:has-text("election timeout")'],
+    ['PageDown', '.question:has-text("start an election first")'],
+    ['PageDown', 'h2:text-is("The first election")'],
+    ['PageUp', 'h2:text-is("All servers wait")'],
+  ];
+  for (const [key, selector] of pages) {
     await page.keyboard.press(key);
-    await app().locator('.lesson-head').getByText(`${step} of`).waitFor();
+    await app().locator(`.lesson ${selector}`).waitFor();
   }
   await button(app, 'Stop presenting').click();
   await app().locator('html:not([data-presenting])').waitFor();

@@ -1,5 +1,6 @@
 // In a sandbox, no button silently does nothing.
 
+import { hearOut } from './beats.mjs';
 import { assert, more, test } from './support.mjs';
 
 const SANDBOX = { sandbox: 'allow-scripts', viewport: { width: 1100, height: 720 } };
@@ -71,6 +72,7 @@ testInBoth('a result is offered as text, and deleted after a question', async (f
   await open({ path: 'lessons/who-is-in-charge/', hash: '' });
   const showResult = async () => {
     await app().locator('.lesson-steps button').last().click();
+    await hearOut(app());
     await app().getByText('Your result:').click();
   };
   const name = app().getByLabel('Your name');

@@ -558,6 +558,8 @@ test('the names of sixteen servers do not overlap in any layout', DESK,
     await app().locator('#node-n16').waitFor();
     for (const layout of ['Lay out as a ring', 'Lay out as a row', 'Lay out as tiers']) {
       await button(app, layout).click();
+      // The nodes glide to their new places.
+      await page.waitForFunction(() => document.querySelector('#stage').getAnimations({ subtree: true }).length === 0);
       const boxes = await app().locator('.node .name').evaluateAll((all) =>
         all.map((one) => one.getBoundingClientRect().toJSON()));
       assert.equal(boxes.length, 16);
