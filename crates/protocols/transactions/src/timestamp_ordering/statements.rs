@@ -6,13 +6,13 @@ use super::TimestampOrdering;
 use super::info::Note;
 use super::state::{Read, Session, State};
 use super::table::{Timestamp, Version};
+use super::transcript::LATE_WRITE;
 use interleave_model::spec::{
     Access, DUPLICATE_KEY, Response, Rows, TransactionsOp, TransactionsOut, sum,
 };
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::Cx;
 
-pub const LATE_WRITE: &str = "a younger transaction has read the row";
 const LATE_DELETE: &str = "a younger transaction has written the row";
 
 /// The error is the reason for which the transaction must abort.

@@ -2,12 +2,14 @@
 
 use std::hash::{Hash, Hasher};
 
-use super::statements::LATE_WRITE;
 use super::table::Timestamp;
 use crate::answers;
 use interleave_model::spec::{Response, Service, Transactions, TransactionsOp};
 use interleave_model::types::{NodeId, NodeNames};
 use interleave_model::view::{Head, MatrixRow, Spot, Tone};
+
+/// Why a write fails that has come too late.
+pub const LATE_WRITE: &str = "a younger transaction has read the row";
 
 /// Enough for the longest schedule of an exercise, with a wait or an abort for each transaction.
 const LINES_MAX: usize = 56;
