@@ -42,7 +42,7 @@ pub fn TextArea(props: &TextAreaProps) -> Html {
                 <div>
                     <ol aria-hidden="true">
                         for (number, line) in (1..).zip(text.splitn(LINES_MAX + 2, '\n')) {
-                            // Chromium keeps the old numbers when many items leave the start of a list.
+                            // The style sheet shows `value`: Chromium's counter goes wrong when many lines leave.
                             <li value={number.to_string()} class={mark(number)}>{line.to_string()}</li>
                         }
                     </ol>

@@ -138,7 +138,7 @@ impl Diagram {
     #[doc(hidden)]
     pub fn ring(&self, lanes: &Lanes, number: u64) -> Option<Element> {
         let (x, event) = (self.columns.at(number)?, self.window.event(number)?);
-        Some(Element::circle(lanes.at(x, event.host), 9.0).stroke(Colour::Ink, 3.0))
+        Some(Element::circle(lanes.at(x, event.host), 7.5).stroke(Colour::Ink, 2.0))
     }
 
     /// Draws a text above an event, or nothing if the event is out of view.
