@@ -1,5 +1,6 @@
 // Design challenges: a reader solves one with the editor, and meets its rules.
 
+import { hearOut } from './beats.mjs';
 import { assert, eventually, journey, ready, test } from './support.mjs';
 
 const WIDE = { viewport: { width: 1366, height: 768 } };
@@ -47,6 +48,7 @@ for (const [define, name, screen, press] of [
     await page.reload();
     await ready(page);
     await press(page.locator('.lesson-steps button').last());
+    await hearOut(page, press);
     await says(page, '.hand-in summary', /1 of 2/);
   });
 }
