@@ -23,12 +23,13 @@ const INLINE_MAX = 20;
 const SKIPPED_PASS = 'local-cse';
 const FIRST_PASSES = ['flatten', 'rereloop'];
 const LAST_PASSES = ['reorder-functions-by-name', 'strip-producers'];
+/** In a smaller file, gzip finds the repetitions in any order. */
+const GZIP_WINDOW = 32_768;
 
 const folder = process.argv[2];
 const files = readdirSync(folder).filter((name) => name.endsWith('.wasm')).map((name) => join(folder, name));
 await (nativeVersion() >= OLDEST ? optimizeNatively(files) : optimizeInNode(files));
-// This takes seconds, which only the first download is worth.
-orderFunctions(join(folder, 'interleave_bg.wasm'));
+files.filter((file) => statSync(file).size > GZIP_WINDOW).forEach(orderFunctions);
 
 /** @returns {number} 0 if there is no `wasm-opt`. */
 function nativeVersion() {

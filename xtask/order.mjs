@@ -104,7 +104,10 @@ function bodies(program) {
     }
   };
   const take = (/** @type {number} */ length) => program.subarray(at, (at += length));
-  while (program[at++] !== CODE_SECTION) take(number());
+  while (program[at++] !== CODE_SECTION) {
+    take(number());
+    if (at >= program.length) return [];
+  }
   number();
   return Array.from({ length: number() }, () => take(number()));
 }
