@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use interleave::draw::{Drawing, Element, Point, Shape, stage, still::Still};
+use interleave::draw::{Drawing, Element, FullScene, Point, Shape, stage, still::Still};
+use interleave::lesson::beat::Phase;
 use interleave::lesson::evidence::{self, SCREENS, Screen};
 use interleave::lesson::moment::Moment;
 use interleave::lesson::read::read_full;
@@ -123,6 +124,40 @@ fn no_node_changes_sides_from_step_to_step_or_with_an_answer() {
             found.extend(rearranged([&mut open, &mut moment(place, true)]));
         }
         found
+    });
+}
+
+/// The topics of the lines on each card, from top to bottom; none if no screen draws the cards.
+fn rows(moment: &mut Moment) -> Vec<Vec<&'static str>> {
+    let has_cards = |screen: &Screen| {
+        let elements = moment.stage(screen.stage, screen.presenting).elements;
+        elements.iter().any(|element| !cards(element).is_empty())
+    };
+    if !SCREENS.iter().any(has_cards) {
+        return Vec::new();
+    }
+    let scene = FullScene::of(&*moment.run, "").staged(&moment.staging, "");
+    scene.board.cards.iter().map(|card| card.topics().collect()).collect()
+}
+
+#[test]
+fn the_lines_of_a_card_keep_their_order_within_a_step() {
+    let shared = |own: &[&'static str], other: &[&str]| {
+        let mut topics = Vec::from_iter(own.iter().copied().filter(|it| other.contains(it)));
+        topics.dedup();
+        topics
+    };
+    each_step(|lesson, place| {
+        let step = &lesson.steps[place];
+        let mut phases = lesson.direction(place).pages(step);
+        if let Task::Predict(_) = step.task {
+            phases.push(Phase::Answered);
+        }
+        let moment = |phase| Moment::at(lesson, place, phase).expect("a moment");
+        let pages = Vec::from_iter(phases.into_iter().map(|phase| rows(&mut moment(phase))));
+        let cards = pages.windows(2).flat_map(|pair| pair[0].iter().zip(&pair[1]));
+        let swapped = cards.filter(|(old, new)| shared(old, new) != shared(new, old));
+        swapped.map(|(old, new)| format!("{old:?} becomes {new:?}")).collect()
     });
 }
 

@@ -142,7 +142,11 @@ pub(super) fn direct_card(
             lines.push((0, name, CardLine::Text(words, Tone::Neutral)));
         }
     }
-    lines.sort_short_by_key(|(rank, ..)| [u64::from(*rank), 0, 0]);
+    let place = |topic: &str| card.order.iter().take_while(|it| **it != topic).count() as u64;
+    lines.sort_short_by_key(|&(rank, topic, _)| match rank {
+        0 => [0, place(topic), 0],
+        _ => [u64::from(rank), 0, 0],
+    });
 
     let is_kept = |pin: bool| wants(Part::Role).unwrap_or(pin);
     card.pins = Pins {

@@ -21,6 +21,10 @@ pub struct Card {
     pub timer: Option<&'static str>,
     /// Each topic with the index of its first line.
     topics: Vec<(usize, &'static str)>,
+    /// The order of the topics that an author shows, if it is not that of the lines. A card whose most
+    /// important line changes needs one, so that its lines do not swap places on the author's stage.
+    #[doc(hidden)]
+    pub order: &'static [&'static str],
     /// Lines that are drawn only if an author asks for their topic.
     #[doc(hidden)]
     pub extras: Vec<(&'static str, CardLine)>,
@@ -50,8 +54,8 @@ impl Card {
     /// Creates a card without lines.
     pub fn new(icon: Icon, role: impl Into<String>, tone: Tone) -> Card {
         let (role, detail) = (role.into(), String::new());
-        let (lines, topics, extras, pins) = Default::default();
-        Card { icon, role, detail, tone, lines, timer: None, topics, extras, pins, hue: None }
+        let (lines, timer, topics, order, extras, pins, hue) = Default::default();
+        Card { icon, role, detail, tone, lines, timer, topics, order, extras, pins, hue }
     }
 
     /// Names the topic of the lines that follow, by which authors show, hide and mark them. It is one

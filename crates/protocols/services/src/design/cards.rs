@@ -149,6 +149,7 @@ impl<'a> Sight<'a> {
             Details::Database(_) => self.database(nodes, running, part.nodes.len() == 1),
             Details::Queue(_) => self.queue(nodes),
         };
+        card.order = TOPICS;
         if let Some(call) = self.machines(running).find_map(|(_, it)| it.caller.broken_off().next())
         {
             let callee = &self.plan.part(part.calls[call].callee).name;

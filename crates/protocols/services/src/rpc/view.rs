@@ -69,11 +69,12 @@ pub fn node(node: &Node) -> NodeView {
 
 /// The users' card. Once a steady load has had errors, it says how much of it is answered now.
 pub fn users(truth: Truth<'_>) -> Card {
+    let mut card = users::card();
+    card.order = &["rate", "failed", "answered", "typical", "slowest", "cure", "retries"];
     if truth.rate() == 0 || truth.total(Metric::Errors) == 0 {
-        return users::with_load(users::card(), truth);
+        return users::with_load(card, truth);
     }
-    let mut card =
-        users::with_rate(users::card(), truth).on_request("failed", users::failed(truth));
+    let mut card = users::with_rate(card, truth).on_request("failed", users::failed(truth));
     card.push("answered", users::answered(truth));
     card
 }
