@@ -17,8 +17,8 @@ const SUBJECTS = ['who-is-in-charge', 'agree-on-one-value', 'what-happened-befor
 const CODED = ['build-a-server', 'build-a-broadcast'];
 
 /** Ways to press a button. */
-const MOUSE = (button) => button.click();
-const FINGER = (button) => button.tap();
+const MOUSE = (button, options) => button.click(options);
+const FINGER = (button, options) => button.tap(options);
 const KEYBOARD = async (button) => {
   await button.focus();
   await button.press('Enter');
@@ -80,8 +80,15 @@ async function solve(page, press, { moves, goal, also }, taps = []) {
   const exercise = page.getByRole('group', { name: 'Exercise' });
   for (const name of moves) {
     const [node] = taps.find(([, label]) => label === name) ?? [];
-    if (node) await press(page.locator('#stage').getByRole('button', { name: new RegExp(`^${node}\\b`, 'i') }).or(page.locator(`#focus-${node}`)).first());
-    await press(node ? page.getByRole('menuitem', { name, exact: true }) : exercise.getByRole('button', { name, exact: true }));
+    if (!node) {
+      await press(exercise.getByRole('button', { name, exact: true }));
+      continue;
+    }
+    // While it waits for a gliding node to rest, Playwright would scroll the page.
+    const inPlace = { scroll: 'none' };
+    const card = page.locator('#stage').getByRole('button', { name: new RegExp(`^${node}\\b`, 'i') });
+    await press(card.or(page.locator(`#focus-${node}`)).first(), inPlace);
+    await press(page.getByRole('menuitem', { name, exact: true }), inPlace);
   }
   await setFrameMs(page, 100);
   if (also.some((rule) => rule.startsWith('machines:'))) await press(page.locator('#lesson-test'));
