@@ -64,9 +64,8 @@ impl Program {
 
         let title = format!("{} with {}", workload.name, self.file);
         let mut new = Scenario { title, expects: Vec::new(), says: Vec::new(), ..old.clone() };
-        new.setup
-            .given
-            .retain(|(_, words)| ![Setup::CODE, Setup::PROGRAM, Setup::NAME].contains(&&*words[0]));
+        let replaced = [Setup::CODE, Setup::INVARIANTS, Setup::PROGRAM, Setup::NAME];
+        new.setup.given.retain(|(_, words)| !replaced.contains(&&*words[0]));
         new.setup.given.splice(..0, program.entries((workload.terms)(&old.setup.params).peers));
         new
     }

@@ -5,13 +5,14 @@ use std::rc::{Rc, Weak};
 
 use xxhash_rust::xxh64::xxh64;
 
+use super::program::Program;
 use super::turn::{Effect, Turn};
 
 /// What stays the same throughout a process.
 #[derive(Clone)]
 pub struct Life {
-    pub code: Rc<str>,
-    /// The size of the cluster.
+    pub program: Program,
+    /// The size of the cluster, or 1 for an observer.
     pub nodes: usize,
 }
 
@@ -72,5 +73,6 @@ fn hash_effect(hash: u64, effect: &Effect) -> u64 {
         }
         Effect::Log { text, .. } => mix(5, text.as_bytes(), &[]),
         Effect::Output { text, .. } => mix(6, text.as_bytes(), &[]),
+        Effect::Observed(_) => hash,
     }
 }

@@ -8,7 +8,7 @@
 //! |---|---|
 //! | `wasm` | makes any WebAssembly module count its own work, and runs it |
 //! | `quickjs` | the interpreter, which is such a module |
-//! | `prelude` | the JavaScript that gives the code `node`, timers and `console` |
+//! | `prelude` | the JavaScript that gives the code `node`, timers and `console`, and checks invariants |
 //! | `wire` | the texts that go to the prelude, and the checks of those that come back |
 //! | `host`, `machine` | one interpreter with the prelude, which handles one event at a time |
 //! | `history`, `snapshots`, `pool` | bring a machine into the state after any list of inputs |
@@ -20,6 +20,7 @@
 //! `docs/node-interface.md` describes what the code sees.
 
 mod turn;
+mod program;
 mod limits;
 mod wasm;
 mod quickjs;
@@ -35,6 +36,7 @@ pub mod programs;
 mod tests;
 
 pub use limits::FUEL_PER_EVENT;
-pub use process::{Process, Program};
+pub use process::Process;
+pub use program::Program;
 pub use quickjs::availability;
-pub use turn::{Boot, Clocks, Effect, Fault, Input, Shown, Turn};
+pub use turn::{Boot, Clocks, Effect, Fault, Input, News, Observation, Shown, Turn};

@@ -7,27 +7,34 @@ use std::rc::Rc;
 
 use super::host::{Host, Rejection};
 use super::limits::{self, FUEL_PER_EVENT, FUEL_TO_COMPILE, STACK_SLOTS};
+use super::program::{Program, Role};
 use super::quickjs::{self, Eval, Frames, Image, QuickJs, Value};
-use super::turn::{Effect, Fault, Shown, Turn};
+use super::turn::{Effect, Fault, Observation, Shown, Turn};
 use super::wasm::{FUEL, Instance, PAGE_BYTES, SPARE_PAGES, STACK, Sandbox, Trap};
 use super::wire::{self, Output};
 
 /// The modules of the prelude. Each imports only those before it.
-const PRELUDE: [(&str, &str); 10] = [
+const PRELUDE: &[(&str, &str)] = &[
     ("host.js", include_str!("prelude/host.js")),
     ("inspect.js", include_str!("prelude/inspect.js")),
-    ("values.js", include_str!("prelude/values.js")),
     ("errors.js", include_str!("prelude/errors.js")),
+    ("values.js", include_str!("prelude/values.js")),
     ("time.js", include_str!("prelude/time.js")),
     ("random.js", include_str!("prelude/random.js")),
     ("disk.js", include_str!("prelude/disk.js")),
     ("messages.js", include_str!("prelude/messages.js")),
     ("show.js", include_str!("prelude/show.js")),
+    ("console.js", include_str!("prelude/console.js")),
+    ("changes.js", include_str!("prelude/changes.js")),
+    ("invariants.js", include_str!("prelude/invariants.js")),
+    ("observer.js", include_str!("prelude/observer.js")),
     ("main.js", include_str!("prelude/main.js")),
 ];
 
 /// The name of the code in stack traces, where `prelude/errors.js` looks for it.
 const FILE: &str = "code.js";
+/// The same in an observer. It is the name of all that `eval` compiles, as the nodes' invariants are.
+const FILE_OF_OBSERVER: &str = "<input>";
 /// The code becomes a function, so that it is compiled once for all nodes. No line is added.
 const OPENING: &str = "(async function () {";
 
@@ -55,7 +62,10 @@ struct Entries {
     load: Value,
     handle: Value,
     uncaught: Value,
+    report: Value,
     frames: Frames,
+    /// Whether `report` follows each event.
+    is_watched: bool,
 }
 
 impl Machine {
@@ -95,21 +105,28 @@ impl Machine {
             let mut entry = |name| js.eval("", name, Eval::StrictScript)?.ok_or(Trap);
             let (connect, load) = (entry("prelude.connect")?, entry("prelude.load")?);
             let (handle, uncaught) = (entry("prelude.handle")?, entry("prelude.uncaught")?);
-            let (host, frames) = (js.host_function()?, Frames::of_file(&mut js, FILE)?);
-            machine.entries = Entries { load, handle, uncaught, frames };
+            let (report, host) = (entry("prelude.report")?, js.host_function()?);
+            machine.entries = Entries { load, handle, uncaught, report, ..Entries::default() };
             machine.enter(connect, host)
         })
     }
 
     /// Compiles the code on top of the prelude, and runs none of it.
-    pub fn load_code(&mut self, code: &str) -> Result<Snapshot, Fault> {
+    pub fn load_code(&mut self, Program { code, role }: &Program) -> Result<Snapshot, Fault> {
+        let file = if *role == Role::Observer { FILE_OF_OBSERVER } else { FILE };
         self.prepare(|machine| {
+            machine.entries.frames = Frames::of_file(&mut machine.js(), file)?;
+            machine.entries.is_watched = matches!(role, Role::Node { is_watched: true, .. });
+            machine.deliver(&wire::configure(*role))?;
             // The code is checked alone first, because a stray brace would close the function.
-            let script = machine.eval(code, Eval::SyntaxOnly)?;
+            let script = machine.eval(file, code, Eval::SyntaxOnly)?;
             machine.js().free(script)?;
             let comment = if code.starts_with("#!") { "//" } else { "" };
-            let main =
-                machine.eval(&format!("{OPENING}{comment}{code}\n}})"), Eval::StrictScript)?;
+            let main = machine.eval(
+                file,
+                &format!("{OPENING}{comment}{code}\n}})"),
+                Eval::StrictScript,
+            )?;
             machine.enter(machine.entries.load, main)
         })
     }
@@ -118,15 +135,49 @@ impl Machine {
     pub fn handle(&mut self, event: &str, memory_bytes: usize) -> Turn {
         let (Output { mut effects, .. }, mut fault) =
             self.limited(FUEL_PER_EVENT, memory_bytes, |machine| machine.deliver(event));
+        let mut fuel = self.used_fuel();
+        let is_invariant = |it: &_| matches!(it, Effect::Observed(Observation::Invariant { .. }));
+        self.entries.is_watched |= effects.iter().any(is_invariant);
+        if self.entries.is_watched && fault.is_none() {
+            let (changes, used) = (self.changes(memory_bytes), self.used_fuel());
+            fuel += used;
+            match changes {
+                Ok(changes) => {
+                    effects.push(Effect::Observed(Observation::Values { changes, fuel: used }));
+                }
+                Err(why) => fault = Some(why),
+            }
+        }
         if let Some(fault) = &mut fault {
-            effects.retain(|effect| matches!(effect, Effect::Log { .. }));
+            effects.retain(|it| {
+                matches!(it, Effect::Log { .. } | Effect::Observed(Observation::Assertion { .. }))
+            });
             if fault.line == Some(1) {
                 fault.column = fault.column.and_then(|at| at.checked_sub(OPENING.len() as u32));
             }
         }
         effects.shrink_to_fit();
-        let fuel = FUEL_PER_EVENT - self.instance.sandbox().global(FUEL).max(0) as u64;
         Turn { effects, fuel, fault }
+    }
+
+    /// Reads the shown values for the observer, with fuel of its own. To put the state back afterwards,
+    /// as [`Machine::look`] does, would take longer than most events.
+    fn changes(&mut self, memory_bytes: usize) -> Result<Option<Rc<str>>, Fault> {
+        let (output, fault) = self.limited(FUEL_PER_EVENT, memory_bytes, |machine| {
+            let nothing = machine.js().undefined()?;
+            machine.enter(machine.entries.report, nothing)
+        });
+        let acts = |effect: &Effect| !matches!(effect, Effect::Log { .. } | Effect::Observed(_));
+        let acted = || "it sent, wrote or changed a timer".to_string().into();
+        let Some(fault) = fault.or_else(|| output.effects.iter().any(acts).then(acted)) else {
+            return Ok(output.changes);
+        };
+        let message = format!("while invariants read its `node.show`, {}", fault.message);
+        Err(Fault { message, ..fault })
+    }
+
+    fn used_fuel(&mut self) -> u64 {
+        FUEL_PER_EVENT - self.instance.sandbox().global(FUEL).max(0) as u64
     }
 
     /// Returns the values of `node.show`. Getters can do anything, so the state is put back.
@@ -172,8 +223,8 @@ impl Machine {
         (host.output, host.fault)
     }
 
-    fn eval(&mut self, source: &str, how: Eval) -> Result<Value, Trap> {
-        let value = self.js().eval(FILE, source, how)?;
+    fn eval(&mut self, file: &str, source: &str, how: Eval) -> Result<Value, Trap> {
+        let value = self.js().eval(file, source, how)?;
         value.map_or_else(|| self.report_exception().and(Err(Trap)), Ok)
     }
 

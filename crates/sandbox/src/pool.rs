@@ -9,14 +9,15 @@ use std::rc::{Rc, Weak};
 use super::history::{Life, Step};
 use super::limits;
 use super::machine::{Machine, Snapshot};
+use super::program::Program;
 use super::snapshots::Snapshots;
 use super::turn::{Fault, Shown};
 
-/// Enough for two small clusters side by side.
-const MACHINES_MIN: usize = 10;
+/// Enough for two small clusters side by side, with their observers.
+const MACHINES_MIN: usize = 12;
 /// Chromium has address space for about 100 memories, in a page and its workers together.
-const MACHINES_MAX: usize = if cfg!(target_arch = "wasm32") { 26 } else { 65 };
-const PROGRAMS_MAX: usize = 4;
+const MACHINES_MAX: usize = if cfg!(target_arch = "wasm32") { 27 } else { 66 };
+const PROGRAMS_MAX: usize = 6;
 
 thread_local! {
     pub static POOL: RefCell<Pool> = RefCell::default();
@@ -32,7 +33,7 @@ pub struct Pool {
     /// The state before any code.
     prelude: Option<Rc<Snapshot>>,
     /// The states of the latest programs before their first event.
-    programs: Vec<(Rc<str>, Rc<Snapshot>)>,
+    programs: Vec<(Program, Rc<Snapshot>)>,
 }
 
 impl Pool {
@@ -63,27 +64,27 @@ impl Pool {
     }
 
     /// Returns the state in which every process of this code begins.
-    pub fn compile(&mut self, code: &Rc<str>) -> Result<Rc<Snapshot>, Fault> {
-        if let Some((_, start)) = self.programs.iter().find(|(known, _)| known == code) {
+    pub fn compile(&mut self, program: &Program) -> Result<Rc<Snapshot>, Fault> {
+        if let Some((_, start)) = self.programs.iter().find(|(known, _)| known == program) {
             return Ok(start.clone());
         }
         let prelude = self.prelude()?;
         let mut machine = self.machine_from(&prelude, 1)?;
-        let start = machine.load_code(code);
+        let start = machine.load_code(program);
         self.machines.push((Weak::new(), machine));
-        let start = Rc::new(start.map_err(|fault| self.explained(fault, code))?);
-        self.programs.insert(0, (code.clone(), start.clone()));
+        let start = Rc::new(start.map_err(|fault| self.explained(fault, program))?);
+        self.programs.insert(0, (program.clone(), start.clone()));
         self.programs.truncate(PROGRAMS_MAX);
         Ok(start)
     }
 
     /// The interpreter reports an `await` in a plain function as missing punctuation. That is the cause
     /// if the line compiles without the word.
-    fn explained(&mut self, fault: Fault, code: &str) -> Fault {
-        let plain = code.replace("await ", "\t");
-        if plain == code
+    fn explained(&mut self, fault: Fault, program: &Program) -> Fault {
+        let plain = Program { code: program.code.replace("await ", "\t").into(), ..*program };
+        if plain == *program
             || fault.line.is_none()
-            || self.compile(&plain.into()).is_err_and(|it| it.line <= fault.line)
+            || self.compile(&plain).is_err_and(|it| it.line <= fault.line)
         {
             return fault;
         }
@@ -111,7 +112,7 @@ impl Pool {
         let mut machine = loop {
             let Some(step) = last else {
                 self.snapshots.trim();
-                let start = self.compile(&life.code)?;
+                let start = self.compile(&life.program)?;
                 break self.machine_from(&start, life.nodes)?;
             };
             if let Some(machine) = self.take(|reached| reached.as_ptr() == Rc::as_ptr(step)) {
@@ -142,7 +143,7 @@ impl Pool {
         if let Some(machine) = self.take(|reached| reached.strong_count() == 0) {
             return Ok(machine);
         }
-        let wanted = (nodes + 1).clamp(MACHINES_MIN, MACHINES_MAX);
+        let wanted = (nodes + 2).clamp(MACHINES_MIN, MACHINES_MAX);
         if self.machines.len() < self.granted.unwrap_or(wanted) {
             match Machine::new() {
                 Err(_) if !self.machines.is_empty() => self.granted = Some(self.machines.len()),

@@ -1,4 +1,4 @@
-//! Programs and processes as values.
+//! Processes as values.
 
 use std::cell::OnceCell;
 use std::hash::{Hash, Hasher};
@@ -6,28 +6,19 @@ use std::rc::Rc;
 
 use super::history::{Life, Step};
 use super::pool::POOL;
-use super::turn::{Boot, Clocks, Input, Shown, Turn};
+use super::program::{Program, Role};
+use super::turn::{Boot, Clocks, Input, News, Shown, Turn};
 use super::wire;
 
-/// The code of a node. It is compiled when it is first needed, once for all equal programs.
-#[derive(Clone)]
-pub struct Program {
-    code: Rc<str>,
-}
-
 impl Program {
-    pub fn new(code: &str) -> Program {
-        Program { code: code.into() }
-    }
-
     /// Returns why the code cannot be compiled. None of it runs.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub fn syntax_error(&self) -> Option<super::turn::Fault> {
-        POOL.with_borrow_mut(|pool| pool.compile(&self.code)).err()
+        POOL.with_borrow_mut(|pool| pool.compile(self)).err()
     }
 }
 
-/// One life of one node. A clone takes constant time, and can be continued on its own.
+/// One life of one node, or an observer. A clone takes constant time, and can be continued on its own.
 #[derive(Clone)]
 pub struct Process {
     life: Life,
@@ -38,7 +29,8 @@ pub struct Process {
 impl Process {
     /// Runs the top level of the code, and then its handler of `init`.
     pub fn start(program: &Program, boot: Boot) -> (Process, Rc<Turn>) {
-        let life = Life { code: program.code.clone(), nodes: boot.ids.len() };
+        let nodes = if program.role == Role::Observer { 1 } else { boot.ids.len() };
+        let life = Life { program: program.clone(), nodes };
         let event = wire::boot(boot);
         let last = POOL.with_borrow_mut(|pool| pool.advance(&life, None, &event));
         let turn = last.turn.clone();
@@ -47,12 +39,20 @@ impl Process {
 
     /// Handles an event. A process that has stopped only repeats its fault.
     pub fn handle(&mut self, input: Input, clocks: Clocks) -> Rc<Turn> {
+        self.advance(&wire::event(input, clocks))
+    }
+
+    /// The same for an observer.
+    pub fn tell(&mut self, news: News) -> Rc<Turn> {
+        self.advance(&wire::news(news))
+    }
+
+    fn advance(&mut self, event: &str) -> Rc<Turn> {
         if let Some(fault) = &self.last.turn.fault {
             return Rc::new(fault.clone().into());
         }
-        let event = wire::event(input, clocks);
-        self.last = self.last.remembered(&event).unwrap_or_else(|| {
-            POOL.with_borrow_mut(|pool| pool.advance(&self.life, Some(&self.last), &event))
+        self.last = self.last.remembered(event).unwrap_or_else(|| {
+            POOL.with_borrow_mut(|pool| pool.advance(&self.life, Some(&self.last), event))
         });
         self.shown.take();
         self.last.turn.clone()

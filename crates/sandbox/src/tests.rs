@@ -7,7 +7,8 @@ use std::{fs, iter};
 
 use super::history::Step;
 use super::pool::POOL;
-use super::process::{Process, Program};
+use super::process::Process;
+use super::program::Program;
 use super::turn::{Boot, Clocks, Effect, Input, Shown, Turn};
 use super::wasm::meter;
 
@@ -49,6 +50,7 @@ fn run(code: &str, inputs: &[Input]) -> Vec<String> {
             Effect::Store { key, value } => format!("{key} = {}", value.as_deref().unwrap_or("-")),
             Effect::Output { .. } => unreachable!("only programs write lines"),
             Effect::Log { text, .. } => text.to_string(),
+            Effect::Observed(observation) => format!("{observation:?}"),
         }));
         if let Some(fault) = &turn.fault {
             lines.push(format!("stop {}: {}", fault.line.unwrap_or(0), fault.message));

@@ -28,7 +28,18 @@ pub enum Input<'a> {
     Timer(u64),
 }
 
-/// All that a node did in one event. With a fault, only its logs remain of the effects.
+/// An event at an observer.
+#[derive(Clone, Copy, Debug)]
+pub enum News<'a> {
+    /// Its function begins in that line, which should be behind the observer's own code.
+    Invariant { name: &'a str, source: &'a str, line: usize },
+    /// The changes of an [`Observation::Values`]. They make it check all invariants.
+    Values { id: &'a str, changes: &'a str },
+    /// A node has crashed. That has the same effect.
+    Gone { id: &'a str },
+}
+
+/// All that a node did in one event. With a fault, only its logs and assertions remain of the effects.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Turn {
     pub effects: Vec<Effect>,
@@ -64,6 +75,18 @@ pub enum Effect {
         text: Rc<str>,
         line: Option<u32>,
     },
+    Observed(Observation),
+}
+
+/// What only the properties of a run get to know. It changes nothing in that run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Observation {
+    /// The first false assertion of an event. In an observer it has the name of its invariant.
+    Assertion { invariant: Rc<str>, text: Rc<str>, line: Option<u32> },
+    /// A call of `node.invariant`, with the source of its function.
+    Invariant { name: Rc<str>, source: Rc<str>, line: Option<u32> },
+    /// How the shown values have changed, and which part of the turn's fuel it took to find out.
+    Values { changes: Option<Rc<str>>, fuel: u64 },
 }
 
 /// Why a process has stopped for good. Lines and columns count from 1.

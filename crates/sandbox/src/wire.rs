@@ -9,16 +9,23 @@ use std::rc::Rc;
 use serde_json::Value;
 
 use super::limits::{
-    EFFECTS_PER_EVENT, JSON_BYTES, KIB, LABEL_CHARS, LOGS_PER_EVENT, SHOWN_ITEMS, TEXT_CHARS,
+    EFFECTS_PER_EVENT, JSON_BYTES, KIB, LABEL_CHARS, LOGS_PER_EVENT, MIB, SHOWN_ITEMS, TEXT_CHARS,
 };
-use super::turn::{Boot, Clocks, Effect, Fault, Input, Shown};
+use super::program::Role;
+use super::turn::{Boot, Clocks, Effect, Fault, Input, News, Observation, Shown};
 
 /// Of a longer record, this much shows that one of its fields is too long.
-pub const RECORD_BYTES: usize = 2 * JSON_BYTES + KIB;
+pub const RECORD_BYTES: usize = MIB + KIB;
 
 /// The event that asks for the values of `node.show`.
 pub fn look() -> String {
     format!("[\"look\",null,null,{SHOWN_ITEMS}]")
+}
+
+/// The event that precedes the code.
+pub fn configure(role: Role) -> String {
+    let is_strict = !matches!(role, Role::Node { is_strict: false, .. });
+    format!("[\"configure\",null,null,{is_strict},{}]", role == Role::Observer)
 }
 
 pub fn boot(Boot { id, ids, disk, seed, first_msg_id, clocks }: Boot) -> String {
@@ -38,12 +45,27 @@ pub fn event(input: Input, Clocks { wall, monotonic }: Clocks) -> String {
     }
 }
 
+pub fn news(news: News) -> String {
+    let update = |id, patch| format!("[\"update\",null,null,{},{patch}]", Value::from(id));
+    match news {
+        News::Invariant { name, source, line } => {
+            let (name, source) = (Value::from(name), Value::from(source));
+            format!("[\"adopt\",null,null,{name},[{source},{line}]]")
+        }
+        News::Values { id, changes } => update(id, changes),
+        News::Gone { id } => update(id, "[0]"),
+    }
+}
+
 /// The records of one event.
 #[derive(Default)]
 pub struct Output {
     pub effects: Vec<Effect>,
     pub shown: Vec<(String, Shown)>,
+    /// How the shown values have changed.
+    pub changes: Option<Rc<str>>,
     logs: usize,
+    has_failed_assertion: bool,
 }
 
 impl Output {
@@ -72,6 +94,24 @@ impl Output {
                 let json = serde_json::from_str(first).map_err(|_| tampered())?;
                 let value = shown(&json).ok_or_else(tampered)?;
                 self.shown.push((cut(second, LABEL_CHARS), value));
+                return Ok(());
+            }
+            "assert" if self.has_failed_assertion => return Ok(()),
+            "assert" => {
+                self.has_failed_assertion = true;
+                let (invariant, text) = (cut(first, LABEL_CHARS), cut(second, TEXT_CHARS));
+                let (invariant, text) = (invariant.into(), text.into());
+                Effect::Observed(Observation::Assertion { invariant, text, line: line() })
+            }
+            "invariant" => {
+                let (name, source) = (cut(first, LABEL_CHARS), limited("an invariant", second)?);
+                Effect::Observed(Observation::Invariant { name: name.into(), source, line: line() })
+            }
+            "values" if first.len() > MIB => {
+                return Err("its values change by more than 1 MiB".to_string().into());
+            }
+            "values" => {
+                self.changes = Some(first.into());
                 return Ok(());
             }
             "fault" => return Err(fault(first, second)),

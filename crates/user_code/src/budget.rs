@@ -1,7 +1,7 @@
 //! The limits of a node over many events. The sandbox limits each single one.
 
 use interleave_model::types::{SECOND, Time};
-use interleave_sandbox::FUEL_PER_EVENT;
+use interleave_sandbox::{FUEL_PER_EVENT, Turn};
 
 /// A node may send this many more messages in a second for each node.
 const MESSAGES_PER_PEER: u64 = 200;
@@ -9,6 +9,18 @@ const MESSAGES_PER_PEER: u64 = 200;
 const TIMERS: u64 = 5_000;
 /// What it takes to keep an event or an effect, besides its texts.
 const OVERHEAD: u64 = 128;
+
+/// This much fuel takes about as long as an ordinary event of the kernel.
+const FUEL_PER_EFFORT: u64 = 200;
+/// The effort of getting an event into the sandbox, or an effect out of it.
+pub const CROSSING: u64 = 20;
+/// The effort of giving a node its interpreter.
+pub const START: u64 = 1_000;
+
+/// The effort of a turn of JavaScript.
+pub fn effort_of(turn: &Turn) -> u64 {
+    turn.fuel / FUEL_PER_EFFORT + CROSSING * (1 + turn.effects.len() as u64)
+}
 
 /// What a node may use in one second, and all nodes together in a run. Rewinding needs all these bytes.
 pub struct Limits {

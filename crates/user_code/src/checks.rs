@@ -1,8 +1,12 @@
-//! The properties. They read the clients' calls, the faults and the number of messages, and never what
-//! the code says about itself.
+//! The properties. They read the clients' calls, the faults and the number of messages. Only the
+//! [`Invariants`] read what the code says about itself.
+
+use std::collections::BTreeMap;
 
 use super::body::{definite, shortened};
-use super::tables::Property;
+use super::invariants::{Invariants, Occasion, in_code};
+use super::node::{Report, State};
+use super::tables::{Property, SENTENCE_MAX};
 use super::workloads::Workload;
 use interleave_check::workloads::{Anomaly, Call, Checker};
 use interleave_entry::{Available, Terms};
@@ -19,8 +23,6 @@ use interleave_sim::verdict::Verdicts;
 pub const COST: &str = "cost";
 /// The messages are counted after every so many calls. With fewer, timers would decide the count.
 pub const COUNTED_CALLS: u64 = 100;
-/// The most characters of a finding.
-const SENTENCE_MAX: usize = 300;
 
 /// What the clients have seen.
 #[derive(Clone)]
@@ -33,19 +35,49 @@ pub struct Monitor<W: Workload> {
     latencies: Chunks<Time>,
     /// The number of messages between nodes at the first request, and at the latest end of a call.
     messages: Option<[u64; 2]>,
+    /// For each client, its latest request that has got an indefinite error, and that error.
+    errors: BTreeMap<NodeId, (u64, String)>,
+    invariants: Invariants,
 }
 
 impl<W: Workload> Default for Monitor<W> {
     fn default() -> Self {
-        Monitor { checker: None, calls: 0, latencies: Chunks::new(), messages: None }
+        Monitor {
+            checker: None,
+            calls: 0,
+            latencies: Chunks::new(),
+            messages: None,
+            errors: BTreeMap::new(),
+            invariants: Invariants::default(),
+        }
     }
 }
 
 impl<W: Workload> Monitor<W> {
+    /// Checks what an event has left at a node. Returns the effort.
+    pub fn observe_server(
+        &mut self,
+        occasion: Occasion<'_>,
+        state: &State,
+        verdicts: &mut Verdicts,
+    ) -> u64 {
+        if let Some(fault) = &*state.fault {
+            report_fault(fault, occasion.node, occasion.names, verdicts);
+        }
+        for report in state.reports.iter() {
+            if let Report::Indefinite { client, number, error } = report
+                && self.errors.get(client).is_none_or(|(latest, _)| latest < number)
+            {
+                self.errors.insert(*client, (*number, error.clone()));
+            }
+        }
+        self.invariants.observe(occasion, state, verdicts)
+    }
+
     pub fn observe<P: Protocol<Service = W>>(
         &mut self,
         (params, terms): (&Params, Terms),
-        ObservedCall { client, op, called_at, phase }: ObservedCall<'_, P>,
+        ObservedCall { client, number, op, called_at, phase }: ObservedCall<'_, P>,
         truth: Truth<'_>,
         verdicts: &mut Verdicts,
     ) {
@@ -73,7 +105,11 @@ impl<W: Workload> Monitor<W> {
             }
             Phase::Abandoned => return,
             Phase::TimedOut => {
-                (Ok(()), unanswered(format!("does not answer {} in time", request())))
+                let what = match self.errors.get(&client).filter(|it| Some(it.0) == number) {
+                    Some((_, error)) => format!("answers {} only with {error}", request()),
+                    None => format!("does not answer {} in time", request()),
+                };
+                (Ok(()), unanswered(what))
             }
             Phase::Refused(why) => {
                 // A transaction may have to give way to another one, however sound the cluster is.
@@ -204,9 +240,9 @@ impl Situation<'_> {
     }
 }
 
-pub fn report_fault(fault: &Fault, node: NodeId, names: NodeNames, verdicts: &mut Verdicts) {
+fn report_fault(fault: &Fault, node: NodeId, names: NodeNames, verdicts: &mut Verdicts) {
     verdicts.report(Property::CodeRuns, &[node], || {
-        let place = fault.line.map_or(String::new(), |line| format!(" at line {line} of the code"));
+        let place = in_code(fault.line);
         shortened(&format!("{} stopped{place}: {}", names.name(node), fault.message), SENTENCE_MAX)
     });
 }

@@ -12,6 +12,7 @@ mod budget;
 mod checks;
 mod display;
 mod engine;
+mod invariants;
 mod node;
 mod stores;
 mod tables;

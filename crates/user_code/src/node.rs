@@ -8,7 +8,7 @@ use super::budget::Budget;
 use super::stores::{Store, Stores};
 use interleave_model::types::NodeId;
 use interleave_sandbox::programs::Running;
-use interleave_sandbox::{Fault, Process};
+use interleave_sandbox::{Fault, Observation, Process};
 use interleave_sim::chunks::Chunks;
 use interleave_sim::declare::Unhashed;
 
@@ -30,8 +30,22 @@ pub struct State {
     pub budget: Unhashed<Budget>,
     /// The line of the code for each message that the node has sent, in their order.
     pub lines: Unhashed<Chunks<Option<u32>>>,
+    /// What its latest event has for the properties.
+    pub reports: Unhashed<Vec<Report>>,
     /// What its program has written to standard error.
     pub log: Unhashed<Chunks<Rc<str>>>,
+}
+
+/// Something that no client sees.
+#[derive(Clone)]
+pub enum Report {
+    Observed(Observation),
+    /// It has answered a client's request of that number with an error that counts as no answer.
+    Indefinite {
+        client: NodeId,
+        number: u64,
+        error: String,
+    },
 }
 
 /// What a node runs from a start to the next crash.

@@ -4,6 +4,7 @@ use interleave_entry::{Available, Terms};
 use interleave_model::types::{MILLISECOND, SECOND};
 use interleave_model::view::Tone;
 use interleave_sim::info::*;
+use interleave_sim::keys::Key;
 use interleave_sim::kinds::NAMED;
 
 interleave_sim::params! {
@@ -22,6 +23,9 @@ interleave_sim::params! {
         MESSAGES: Count = "messages" { default: 1_000, bounds: 0..=100_000 },
         /// Whether the last node runs no code, and is `lin-kv`, `seq-kv`, `lww-kv` and `lin-tso` instead.
         SERVICES: Flag = "services" { default: false },
+        /// Whether the code stops at slips that JavaScript lets pass, such as `NaN` in a message, and
+        /// whether its `console.assert` counts.
+        STRICT: Flag = "strict" { default: true },
     }
 }
 
@@ -35,6 +39,9 @@ pub(super) fn terms(params: &Params) -> Terms {
         messages: Param::MESSAGES.get(params),
     }
 }
+
+/// The most characters of a finding.
+pub const SENTENCE_MAX: usize = 300;
 
 interleave_sim::properties! {
     pub enum Property {
@@ -67,6 +74,13 @@ interleave_sim::properties! {
             kind: Always,
             title: "Nothing lost",
             source: "Maelstrom, doc/workloads.md",
+        },
+        /// Each `node.invariant` holds for the values that the nodes show, and no `console.assert`
+        /// fails. A run without these has nothing to break.
+        Invariants = "invariants" {
+            kind: Always,
+            title: "Your own invariants",
+            source: "The code, and the lines `invariant |` of the scenario",
         },
     }
 }
@@ -167,7 +181,7 @@ pub const fn params_with<const N: usize>(own: &[ParamInfo]) -> [ParamInfo; N] {
     all
 }
 
-/// The first `N` properties, with a workload's own words for its right answers.
+/// The first `N - 1` properties with a workload's own words for its right answers, and then `invariants`.
 pub const fn properties<const N: usize>(
     title: &'static str,
     statement: &'static str,
@@ -179,5 +193,16 @@ pub const fn properties<const N: usize>(
     }
     let own = &mut all[Property::RightAnswers as usize];
     (own.title, own.statement) = (title, statement);
+    all[N - 1] = PropertyInfo { ..Property::INFOS[Property::Invariants as usize] };
     all
+}
+
+/// The key of [`Property::Invariants`] in a workload, where it is the last one.
+#[derive(Clone, Copy)]
+pub struct InvariantsOf(pub &'static Info);
+
+impl Key<PropertyInfo> for InvariantsOf {
+    fn index(self) -> usize {
+        self.0.properties.len() - 1
+    }
 }

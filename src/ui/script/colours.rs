@@ -81,7 +81,7 @@ fn colour(text: &str, styles: &mut [Style]) {
     };
     let start = usize::from(lexed.tokens.first().is_some_and(|it| LANES.contains(&&*it.text)));
     let keyword = lexed.tokens.get(start).map_or("", |token| &token.text);
-    if let Some(code) = lexed.code().and(lexed.tokens.last()) {
+    if let Some(code) = lexed.code().or(lexed.invariant()).and(lexed.tokens.last()) {
         mark(1, code.column, "tk-keyword");
         return mark(code.column, code.column + 1, "tk-comment");
     }

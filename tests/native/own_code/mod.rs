@@ -2,6 +2,7 @@
 
 mod fuzzing;
 mod interface;
+mod invariants;
 mod limits;
 mod properties;
 mod text;

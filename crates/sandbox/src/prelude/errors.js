@@ -1,10 +1,15 @@
 // Errors with one of Maelstrom's codes belong to a protocol. All others are mistakes in the code.
 
-import { emit } from './host.js';
+import { emit, settings } from './host.js';
 import { inspect, log } from './inspect.js';
 
 /** The innermost line and column of the code in a stack trace. */
 const PLACE = /\bcode\.js:(\d+:\d+)/;
+/** The same in the observer, whose code has the name of all that `eval` compiles. */
+const PLACE_IN_OBSERVER = /<input>:(\d+:\d+)/;
+
+/** @param {any} error */
+export const placeOf = (error) => (settings.isObserver ? PLACE_IN_OBSERVER : PLACE).exec(`${error?.stack}`)?.[1];
 
 export class RpcError extends Error {
   name = 'RpcError';
@@ -37,7 +42,7 @@ export function stop(message, place = '') {
  */
 export function uncaught(error) {
   if (typeof error?.code === 'number') log(`uncaught error ${error.code}: ${textOf(error)}`);
-  else if (error instanceof Error) stop(`${error.name}: ${error.message}`, PLACE.exec(`${error.stack}`)?.[1]);
+  else if (error instanceof Error) stop(`${error.name}: ${error.message}`, placeOf(error));
   else stop(`it threw ${inspect(error)}`);
 }
 

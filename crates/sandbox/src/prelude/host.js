@@ -1,5 +1,8 @@
 // The only way out of the interpreter. `wire.rs` reads the records.
 
+/** See `Role` in `program.rs`. */
+export const settings = { isStrict: false, isObserver: false };
+
 /** @type {(record: string) => void} */
 let host;
 
@@ -10,7 +13,7 @@ export function setHost(receiver) {
 
 /**
  * Hands a record to the host. If it is a fault or exceeds a limit, this does not return.
- * @param {'send' | 'set' | 'clear' | 'store' | 'log' | 'show' | 'fault'} kind
+ * @param {'send' | 'set' | 'clear' | 'store' | 'log' | 'show' | 'assert' | 'invariant' | 'values' | 'fault'} kind
  * @param {string | number} first Has no line break.
  * @param {string | number} second
  */

@@ -8,8 +8,11 @@ const LOG_CHARS = 500;
 
 /** @param {unknown[]} values */
 export function log(...values) {
-  emit('log', '', values.map((value) => inspect(value, LOG_CHARS)).join(' '));
+  emit('log', '', words(values));
 }
+
+/** @param {unknown[]} values */
+export const words = (values) => values.map((value) => inspect(value, LOG_CHARS)).join(' ');
 
 /**
  * Describes a value. Strings have quotes only inside other values.

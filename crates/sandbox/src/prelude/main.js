@@ -1,10 +1,12 @@
 // Defines the globals that the code sees, and the functions that `machine.rs` calls.
 
+import { console } from './console.js';
 import { disk, mount } from './disk.js';
 import { sealed, uncaught } from './errors.js';
-import { setHost } from './host.js';
-import { log } from './inspect.js';
+import { setHost, settings } from './host.js';
+import { invariant, report } from './invariants.js';
 import { on, open, receive, reply, rpc, self, send } from './messages.js';
+import { adopt, assert, keep, update } from './observer.js';
 import { random, seedRandom } from './random.js';
 import { look, show } from './show.js';
 import { clearTimer, clocks, fire, NodeDate, performance, setInterval, setTimeout, sleep } from './time.js';
@@ -23,6 +25,7 @@ const node = sealed('node', {
   rpc,
   sleep,
   show,
+  invariant,
   disk,
   // These three and `require` are for programs that use the library of Maelstrom's demos.
   retryRPC,
@@ -50,8 +53,31 @@ function boot([id, ids, nextMsgId, seed], stored) {
   });
 }
 
+/**
+ * Defines the globals that differ between a node and the observer.
+ * @type {(isStrict: boolean, isObserver: boolean) => void}
+ */
+function configure(isStrict, isObserver) {
+  Object.assign(settings, { isStrict, isObserver });
+  if (isObserver) {
+    Object.defineProperty(globalThis, 'node', { value: sealed('node', { invariant: keep, nodeIds: node.nodeIds }) });
+    Object.assign(globalThis, { console: { ...console, assert } });
+    return;
+  }
+  Object.defineProperty(globalThis, 'node', { value: node });
+  Object.assign(globalThis, {
+    require,
+    console,
+    setTimeout,
+    setInterval,
+    clearTimeout: clearTimer,
+    clearInterval: clearTimer,
+    performance,
+  });
+}
+
 /** @type {Record<string, Function>} */
-const EVENTS = { boot, message: receive, timer: fire, look };
+const EVENTS = { configure, boot, message: receive, timer: fire, look, adopt, update };
 
 const prelude = {
   /** @type {typeof setHost} */
@@ -75,21 +101,10 @@ const prelude = {
   },
 
   uncaught,
+  report,
 };
 
-Object.defineProperty(globalThis, 'node', { value: node });
-Object.assign(globalThis, {
-  prelude,
-  require,
-  console: { log, info: log, debug: log, warn: log, error: log },
-  setTimeout,
-  setInterval,
-  clearTimeout: clearTimer,
-  clearInterval: clearTimer,
-  Date: NodeDate,
-  performance,
-  structuredClone,
-});
+Object.assign(globalThis, { prelude, Date: NodeDate, structuredClone });
 Math.random = random;
 
 // The limit on timers relies on a Map. The hook would hand out the functions of the prelude's frames.

@@ -74,6 +74,9 @@ function check(caller, dest, body) {
   if (typeof body?.type !== 'string') throw misuse(`${caller} needs a body with a type, such as {type: 'ping'}`, body);
 }
 
+/** Whether the top level has finished. */
+export const hasOpened = () => !early;
+
 /** Delivers `init` and the messages that have waited, once the top level has finished. */
 export function open() {
   const waiting = early ?? [];

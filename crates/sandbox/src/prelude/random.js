@@ -15,6 +15,19 @@ export function random() {
   return ((next() >>> 5) * 0x4000000 + (next() >>> 6)) / 0x20000000000000;
 }
 
+/**
+ * Does some work, and puts back the numbers that it has drawn.
+ * @type {<T>(work: () => T) => T}
+ */
+export function withoutDrawing(work) {
+  const before = { a, b, c, counter };
+  try {
+    return work();
+  } finally {
+    ({ a, b, c, counter } = before);
+  }
+}
+
 function next() {
   const result = (a + b + counter++) | 0;
   a = b ^ (b >>> 9);

@@ -1,4 +1,5 @@
-// `node.show`. Values are read only when someone looks, and the host then undoes all that this did.
+// `node.show`. Values are read when someone looks, and the host then undoes all that this did.
+// Only a run with invariants also reads them after each event.
 
 import { misuse } from './errors.js';
 import { emit } from './host.js';
@@ -23,6 +24,28 @@ function add(values) {
     throw misuse('node.show needs names and values, as in {seen} or () => ({count})', values);
   }
   for (const name of Object.keys(values)) readers.set(name, () => values[name]);
+}
+
+/** Returns the whole values. A function that throws adds none. */
+export function readShown() {
+  /** @type {Record<string, unknown>} */
+  const values = {};
+  let isComplete = true;
+  readers.forEach((read, name) => {
+    try {
+      values[name] = read();
+    } catch {
+      isComplete = false;
+    }
+  });
+  functions.forEach((read) => {
+    try {
+      Object.assign(values, read());
+    } catch {
+      isComplete = false;
+    }
+  });
+  return { values, isComplete };
 }
 
 /** @param {number} most How many values the host takes, and how many items of each. */

@@ -3,7 +3,7 @@
 //! Spaces of any kind separate words. A `#` at the start of a word begins a comment; in `n1#17` it
 //! does not. A text in quotes is one word, in which `\"` and `\\` are escapes. A `|` at the start
 //! of a line, or after `first` or `second`, makes the rest of the line one word: a line of code. So does
-//! a prompt such as `Alice> ` in the place of an action.
+//! one after `invariant`, and a prompt such as `Alice> ` in the place of an action.
 //!
 //! Texts arrive through chats, mail and word processors. So typographic quotes are quotes,
 //! characters without width are skipped outside of quotes, the `>` of a quoted mail is indentation,
@@ -17,6 +17,9 @@ use crate::LANES;
 use crate::limits::MAX_STRING;
 pub use interleave_model::view::writing::is_hidden;
 use interleave_sim::statement;
+
+/// The word before the `|` of a line of an invariant.
+pub(crate) const INVARIANT: &str = "invariant";
 
 /// A line split into words and a comment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,9 +37,18 @@ pub struct Lexed<'a> {
 impl Lexed<'_> {
     /// The code, if this is a line of code: what follows the `|` and one space.
     pub fn code(&self) -> Option<&str> {
+        self.behind_bar(may_precede_code)
+    }
+
+    /// The same for a line that begins with `invariant |`.
+    #[doc(hidden)]
+    pub fn invariant(&self) -> Option<&str> {
+        self.behind_bar(may_precede_invariant)
+    }
+
+    fn behind_bar(&self, may_precede: fn(&[Token<'_>]) -> bool) -> Option<&str> {
         let (last, before) = self.tokens.split_last()?;
-        let code =
-            last.text.strip_prefix('|').filter(|_| !last.quoted && may_precede_code(before))?;
+        let code = last.text.strip_prefix('|').filter(|_| !last.quoted && may_precede(before))?;
         Some(code.strip_prefix(is_space).unwrap_or(code))
     }
 }
@@ -52,6 +64,11 @@ fn may_precede_code(words: &[Token<'_>]) -> bool {
         [word] => !word.quoted && LANES.iter().any(|lane| word.text.eq_ignore_ascii_case(lane)),
         _ => false,
     }
+}
+
+fn may_precede_invariant(words: &[Token<'_>]) -> bool {
+    let [lane @ .., word] = words else { return false };
+    !word.quoted && word.text.eq_ignore_ascii_case(INVARIANT) && may_precede_code(lane)
 }
 
 fn begins_statement(words: &[Token<'_>], rest: &str) -> bool {
@@ -99,7 +116,7 @@ fn split<'a>(line: &'a str, respell: fn(Vec<Token<'a>>) -> Vec<Token<'a>>) -> Le
         if first == '#' || is_fence {
             comment = Some(line[lexer.offset()..].trim_end());
             lexer.skip(|_| true);
-        } else if first == '|' && may_precede_code(&tokens)
+        } else if first == '|' && (may_precede_code(&tokens) || may_precede_invariant(&tokens))
             || begins_statement(&tokens, &line[lexer.offset()..])
         {
             code = Some(lexer.rest_of_line());

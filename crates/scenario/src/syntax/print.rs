@@ -70,18 +70,21 @@ impl Scenario {
             let _ = writeln!(out, "say {} {}", Span(say.at), quoted(&say.text));
         }
         let _ = writeln!(out, "until {}", Span(self.until));
-        self.print_code(&mut out);
+        self.print_code(&mut out, "invariant ", Setup::invariants);
+        self.print_code(&mut out, "", Setup::code);
         out
     }
 
-    fn print_code(&self, out: &mut String) {
-        let mut codes = Vec::from_iter(self.lanes().filter_map(|lane| lane.setup.code()));
+    fn print_code(&self, out: &mut String, word: &str, code_of: fn(&Setup) -> Option<&str>) {
+        let lanes = self.lanes().filter(|lane| lane.setup.code().is_some());
+        let mut codes = Vec::from_iter(lanes.map(|lane| code_of(&lane.setup)));
         codes.dedup();
         for (code, lane) in codes.iter().zip(LANES) {
+            let Some(code) = code else { continue };
             out.push('\n');
             for line in code.lines().map(code_line) {
                 let prefix = if codes.len() > 1 { [lane, " "] } else { ["", ""] };
-                out.extend(prefix.into_iter().chain([&*line, "\n"]));
+                out.extend(prefix.into_iter().chain([word, &*line, "\n"]));
             }
         }
     }
@@ -98,7 +101,10 @@ impl Scenario {
             false if setup.program().is_some() && words[..] == [Setup::NAME, Cast::NODE_ZERO] => {
                 false
             }
-            false => !region::is_entry(words) && words.first().is_none_or(|it| it != Setup::CODE),
+            false => {
+                !region::is_entry(words)
+                    && words.first().is_none_or(|it| it != Setup::CODE && it != Setup::INVARIANTS)
+            }
         });
         let given = given.map(|(node, words)| {
             if let Some(line) =

@@ -352,6 +352,11 @@ impl Client {
         self.first_numbers.partition_point(|first| *first <= number).checked_sub(1)
     }
 
+    /// The serial number with which a call was first sent.
+    pub(crate) fn number_of(&self, call: u64) -> Option<u64> {
+        self.first_numbers.get(call).copied()
+    }
+
     /// The number of calls that have ended.
     pub fn ended(&self) -> u64 {
         self.ended

@@ -12,7 +12,7 @@ impl Setup {
 
     /// Returns true for the words of a `given` entry about a name, a group, a region, code or a program.
     pub(crate) fn is_label(words: &[String]) -> bool {
-        let labels = [Setup::NAME, Setup::GROUP, Setup::CODE, Setup::PROGRAM];
+        let labels = [Setup::NAME, Setup::GROUP, Setup::CODE, Setup::INVARIANTS, Setup::PROGRAM];
         words.first().is_some_and(|it| labels.contains(&&**it)) || region::is_entry(words)
     }
 }

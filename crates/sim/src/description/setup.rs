@@ -159,8 +159,22 @@ impl Setup {
 
     /// The code of the nodes, if they run the user's code. Each line ends with `\n`.
     pub fn code(&self) -> Option<&str> {
+        self.javascript(Setup::CODE)
+    }
+
+    /// The first word of the entry with the invariants that a scenario gives apart from the code.
+    #[doc(hidden)]
+    pub const INVARIANTS: &str = "invariants\n";
+
+    /// Those invariants, as JavaScript. Each line ends with `\n`.
+    #[doc(hidden)]
+    pub fn invariants(&self) -> Option<&str> {
+        self.javascript(Setup::INVARIANTS)
+    }
+
+    fn javascript(&self, key: &str) -> Option<&str> {
         self.given.iter().find_map(|(_, words)| match &words[..] {
-            [first, code] if first == Setup::CODE => Some(code.as_str()),
+            [first, code] if first == key => Some(code.as_str()),
             _ => None,
         })
     }

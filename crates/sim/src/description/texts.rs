@@ -14,7 +14,10 @@ pub(crate) fn keep_in(cast: &mut Cast, setup: &Setup, info: &Info, node_lists: &
     }
     let is_text = |word: &&String| !node_lists.contains(&word.as_str());
     for (_, words) in &setup.given {
-        if words.first().is_some_and(|first| first != Setup::NAME && first != Setup::CODE) {
+        if words
+            .first()
+            .is_some_and(|it| ![Setup::NAME, Setup::CODE, Setup::INVARIANTS].contains(&&**it))
+        {
             words.iter().take_while(is_text).for_each(|word| cast.keep(word));
         }
     }

@@ -359,6 +359,13 @@ impl<P: Protocol> Shell<P> {
         self.protocol.observe(&mut self.monitor, &servers, node, verdicts);
         let truth = Truth::new(core, traffic.as_deref());
         self.protocol.observe_truth(&mut self.monitor, (&servers, truth), node, verdicts);
+        if const { P::HOSTING.is_some() }
+            && let Some(Hosting { observe_server, .. }) = &P::HOSTING
+        {
+            let event = (node, core.now);
+            core.effort +=
+                observe_server(&self.protocol, &mut self.monitor, &servers, event, verdicts);
+        }
     }
 
     /// Handles an event at a client.
@@ -419,9 +426,12 @@ impl<P: Protocol> Shell<P> {
         let World { core, traffic, verdicts, .. } = world;
         verdicts.begin(core.steps, core.now);
         let truth = Truth::new(core, traffic.as_deref());
-        let calls = before.into_iter().chain(after);
-        for (op, called_at, phase) in calls.filter_map(|it| self.callers.clients.phase(place, it)) {
-            let call = ObservedCall { client, op, called_at, phase };
+        for call in before.into_iter().chain(after) {
+            let Some((op, called_at, phase)) = self.callers.clients.phase(place, call) else {
+                continue;
+            };
+            let number = self.callers().client(place).number_of(call);
+            let call = ObservedCall { client, number, op, called_at, phase };
             (hosting.observe_call)(&self.protocol, &mut self.monitor, call, truth, verdicts);
         }
     }

@@ -5,14 +5,15 @@ use std::rc::Rc;
 use serde_json::Value as Json;
 
 use super::UserCode;
-use crate::body::{Body, definite, shortened};
-use crate::budget::{Expense, Limits};
-use crate::node::{Life, Msg, State};
+use crate::body::{Body, definite, plain, shortened};
+pub use crate::budget::CROSSING;
+use crate::budget::{Expense, Limits, START, effort_of};
+use crate::node::{Life, Msg, Report, State};
 use crate::stores::Store;
 use crate::tables::{Note, Timer};
 use crate::workloads::Workload;
 use interleave_model::types::NodeId;
-use interleave_sandbox::{Boot, Clocks, Effect, Fault, Input, Process, Turn};
+use interleave_sandbox::{Boot, Clocks, Effect, Fault, Input, Observation, Process, Turn};
 use interleave_sim::kinds;
 use interleave_sim::protocol::{Answer, Cx};
 
@@ -21,15 +22,11 @@ pub const SETUP: &str = "c0";
 /// Each life of a node numbers its requests from a multiple of this, so that no answer to an earlier
 /// life fits. The budget of a run ends before the numbers do.
 const IDS_PER_LIFE: u64 = 1_000_000;
-/// This much fuel takes about as long as an ordinary event of the kernel.
-const FUEL_PER_EFFORT: u64 = 200;
-/// The effort of getting an event into the sandbox, or an effect out of it.
-pub const CROSSING: u64 = 20;
-/// The effort of giving a node its interpreter.
-const START: u64 = 1_000;
 /// The most characters of a line of the log, and of a wrong destination.
 pub const LOG_MAX: usize = 1_000;
 pub const NAME_MAX: usize = 30;
+/// The most characters of an error's text in a verdict.
+const QUOTED_MAX: usize = 100;
 
 /// A node during an event.
 pub struct Host<'a, 'cx, W: Workload> {
@@ -48,6 +45,7 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
         cx: &'a mut Cx<'cx, UserCode<W>>,
         event: impl FnOnce(&mut Self) -> Result<(), String>,
     ) {
+        state.reports.clear();
         let mut host = Host { protocol, state, cx, line: None };
         if let Err(message) = event(&mut host) {
             host.state.fault.get_or_insert(Fault { message, line: host.line, column: None });
@@ -76,7 +74,7 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
             first_msg_id: self.state.lives * IDS_PER_LIFE + 1,
             clocks: self.clocks(),
         };
-        let (process, turn) = Process::start(&self.protocol.code, boot);
+        let (process, turn) = Process::start(&self.protocol.scripts.node, boot);
         self.state.process = Some(Life::Code(process));
         self.state.lives += 1;
         self.apply(&turn)?;
@@ -130,11 +128,12 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
     }
 
     fn apply(&mut self, turn: &Turn) -> Result<(), String> {
-        self.cx.spend(turn.fuel / FUEL_PER_EFFORT + CROSSING * (1 + turn.effects.len() as u64));
-        // The messages of an event that fails would never arrive, but its log may tell why.
-        let counts =
-            |effect: &&Effect| turn.fault.is_none() || matches!(effect, Effect::Log { .. });
-        for effect in turn.effects.iter().filter(counts) {
+        self.cx.spend(effort_of(turn));
+        let mut own_fuel = turn.fuel;
+        for effect in &turn.effects {
+            if let Effect::Observed(Observation::Values { fuel, .. }) = effect {
+                own_fuel -= fuel;
+            }
             self.perform(effect)?;
             self.line = None;
         }
@@ -142,7 +141,7 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
             self.line = fault.line;
             return Err(fault.message.clone());
         }
-        self.charge(Expense::Fuel(turn.fuel))
+        self.charge(Expense::Fuel(own_fuel))
     }
 
     fn perform(&mut self, effect: &Effect) -> Result<(), String> {
@@ -162,6 +161,7 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
                 self.state.disk.store(key, value.as_ref())?;
             }
             Effect::Output { .. } => {}
+            Effect::Observed(it) => self.state.reports.push(Report::Observed(it.clone())),
             Effect::Log { text, line } => {
                 self.line = *line;
                 self.charge(Expense::Log(text.len()))?;
@@ -211,6 +211,7 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
             let known = W::answer_in_error(code).map(Answer::Done);
             let Some(answer) = known.or(definite(code).map(Answer::Refused)) else {
                 self.cx.report(Note::Indefinite, || [code.to_string().into(), client.into()]);
+                self.report_indefinite(client, number, code, body);
                 return Ok(());
             };
             answer
@@ -220,6 +221,15 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
         self.cx.reply(client, number.into(), answer);
         self.record(client, body);
         Ok(())
+    }
+
+    /// Keeps an error that counts as no answer, so that a verdict can quote it.
+    pub fn report_indefinite(&mut self, client: NodeId, number: u32, code: i64, body: &Body) {
+        let error = match body.get("text") {
+            Some(text) => format!("error {code} (“{}”)", shortened(&plain(text), QUOTED_MAX)),
+            None => format!("error {code}"),
+        };
+        self.state.reports.push(Report::Indefinite { client, number: number.into(), error });
     }
 
     pub fn record(&mut self, to: NodeId, body: &Body) {

@@ -10,9 +10,10 @@ use super::body::Body;
 use super::budget::Expense;
 use super::checks::{self, Monitor};
 use super::display;
+use super::invariants::{Occasion, Scripts};
 use super::node::{Disk, Msg, State};
 use super::stores::Stores;
-use super::tables::{Param, Timer};
+use super::tables::{InvariantsOf, Param, Timer};
 use super::workloads::Workload;
 use effects::Host;
 use interleave_entry::Terms;
@@ -26,12 +27,11 @@ use interleave_sim::load::Arrival;
 use interleave_sim::protocol::{Answer, Cx, Hosting, Protocol, Request, Servers, TimerTag};
 use interleave_sim::rng::Rng;
 use interleave_sim::session::Setup;
-use interleave_sim::verdict::Verdicts;
 
 /// The code and the settings.
 #[derive(Clone)]
 pub struct UserCode<W> {
-    code: Program,
+    scripts: Scripts,
     /// The hash and the arguments of the program that runs in place of the code.
     program: Option<Rc<(String, Vec<String>)>>,
     params: Rc<Params>,
@@ -40,13 +40,13 @@ pub struct UserCode<W> {
 }
 
 impl<W: Workload> UserCode<W> {
-    fn with_code(params: &Params, code: &str) -> UserCode<W> {
-        let (code, terms) = (Program::new(code), W::terms(params));
+    fn with_code(params: &Params, code: &str, invariants: &str) -> UserCode<W> {
+        let node = Program::of_node(code, Param::STRICT.get(params), !invariants.is_empty());
         UserCode {
-            code,
+            scripts: Scripts { node, observer: Program::of_observer(invariants) },
             program: None,
             params: Rc::new(params.clone()),
-            terms,
+            terms: W::terms(params),
             workload: PhantomData,
         }
     }
@@ -74,6 +74,16 @@ impl<W: Workload> Protocol for UserCode<W> {
         observe_call: |protocol, monitor, call, truth, verdicts| {
             monitor.observe((&protocol.params, protocol.terms), call, truth, verdicts);
         },
+        observe_server: |protocol,
+                         monitor,
+                         Servers { states, names, .. },
+                         (node, now),
+                         verdicts| {
+            let (scripts, peers) = (&protocol.scripts, protocol.terms.peers);
+            let key = InvariantsOf(W::PROTOCOL);
+            let occasion = Occasion { scripts, key, names: *names, peers, node, now };
+            monitor.observe_server(occasion, &states[node.index()], verdicts)
+        },
         complete: W::complete,
         understand: W::understand,
         cost: |monitor| monitor.cost(),
@@ -86,12 +96,13 @@ impl<W: Workload> Protocol for UserCode<W> {
     type Monitor = Unhashed<Monitor<W>>;
 
     fn new(params: &Params) -> UserCode<W> {
-        UserCode::with_code(params, "")
+        UserCode::with_code(params, "", "")
     }
 
     fn of_setup(setup: &Setup) -> UserCode<W> {
         let program = setup.program().map(|it| Rc::new((it.hash.into(), it.arguments.into())));
-        UserCode { program, ..UserCode::with_code(&setup.params, setup.code().unwrap_or_default()) }
+        let [code, invariants] = [setup.code(), setup.invariants()].map(Option::unwrap_or_default);
+        UserCode { program, ..UserCode::with_code(&setup.params, code, invariants) }
     }
 
     fn init(&self, me: NodeId) -> State {
@@ -107,11 +118,11 @@ impl<W: Workload> Protocol for UserCode<W> {
     }
 
     fn on_crash(&self, old: &State, _: NodeId) -> State {
-        State { process: None, ..old.clone() }
+        State { process: None, reports: Unhashed::default(), ..old.clone() }
     }
 
     fn on_wipe(&self, old: &State, me: NodeId) -> State {
-        State { process: None, disk: Disk::default(), stores: self.init(me).stores, ..old.clone() }
+        State { disk: Disk::default(), stores: self.init(me).stores, ..self.on_crash(old, me) }
     }
 
     fn on_timer(&self, state: &mut State, tag: TimerTag, cx: &mut Cx<'_, Self>) {
@@ -143,6 +154,7 @@ impl<W: Workload> Protocol for UserCode<W> {
     fn on_request(&self, state: &mut State, request: Request<W::Op>, cx: &mut Cx<'_, Self>) {
         let Request { client, number, op } = request;
         let Some(mut body) = W::request(&op) else {
+            state.reports.clear();
             state.lines.push(None);
             return cx.reply(client, number, Answer::Refused("not part of this workload"));
         };
@@ -186,18 +198,6 @@ impl<W: Workload> Protocol for UserCode<W> {
 
     fn node_name(&self, node: NodeId, _: NodeNames) -> Option<String> {
         self.is_store(node).then(|| "Services".to_string())
-    }
-
-    fn observe(
-        &self,
-        _: &mut Self::Monitor,
-        servers: &Servers<'_, Self>,
-        node: NodeId,
-        verdicts: &mut Verdicts,
-    ) {
-        if let Some(fault) = &*servers.states[node.index()].fault {
-            checks::report_fault(fault, node, servers.names, verdicts);
-        }
     }
 
     fn promise(&self) -> Consistency {

@@ -100,6 +100,9 @@ impl<W: Workload> Host<'_, '_, W> {
         let answer = if body.kind() == "error" {
             // Maelstrom's library for Go leaves out the code 0.
             let code = body.get("code").and_then(Json::as_i64).unwrap_or(0);
+            if definite(code).is_none() {
+                self.report_indefinite(client, number, code, body);
+            }
             let refusal = Answer::Refused(definite(code).unwrap_or(INDEFINITE));
             W::answer_in_error(code).map_or(refusal, Answer::Done)
         } else {
@@ -153,7 +156,7 @@ impl<W: Workload> Host<'_, '_, W> {
             }
             Effect::SetTimer { after, .. } => self.cx.set_timer(Timer::Wake, *after, *after),
             Effect::ClearTimer(_) => self.cx.cancel_timer(Timer::Wake),
-            Effect::Send { .. } | Effect::Store { .. } => {}
+            Effect::Send { .. } | Effect::Store { .. } | Effect::Observed(_) => {}
         }
         Ok(())
     }

@@ -13,7 +13,7 @@ const GROWING: Info = Info {
     id: "own_counter",
     title: "Your own counter",
     summary: "Your code keeps a sum to which every node can add.",
-    properties: &properties::<5>("Counted once", "A read counts each addition at most once."),
+    properties: &properties::<6>("Counted once", "A read counts each addition at most once."),
     ..INFO
 };
 

@@ -28,7 +28,7 @@ impl Workload for Kafka {
         title: "Your own Kafka-style log",
         summary: "Your code keeps logs that clients append to and poll.",
         params: &params_with::<{ SHARED + 2 }>(&[KeyPool::KEY_COUNT, KeyPool::WRITES_MAX]),
-        properties: &properties::<5>(
+        properties: &properties::<6>(
             "One log",
             "Each message has one offset of its own, and polls neither skip nor repeat any.",
         ),

@@ -39,7 +39,7 @@ impl Workload for KeyValue {
                 "The keys of a load and the fuzzer. Maelstrom's are numbers.",
             ),
         ]),
-        properties: &properties::<4>(
+        properties: &properties::<5>(
             "Linearizable",
             "Each operation takes effect at one moment between its request and its answer.",
         ),

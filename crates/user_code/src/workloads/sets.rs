@@ -27,7 +27,7 @@ impl Workload for Broadcast {
             Topology::WORDS,
             "The neighbours that the message `topology` suggests.",
         )]),
-        properties: &properties::<5>(
+        properties: &properties::<6>(
             "Nothing invented",
             "A read lists only numbers that were broadcast, and each once.",
         ),
@@ -85,7 +85,7 @@ impl Workload for GrowSet {
         id: "own_set",
         title: "Your own set",
         summary: "Your code keeps a set to which every node can add.",
-        properties: &properties::<5>(
+        properties: &properties::<6>(
             "Nothing invented",
             "A read lists only numbers that were added, and each once.",
         ),

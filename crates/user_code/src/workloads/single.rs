@@ -17,7 +17,7 @@ impl Workload for Echo {
         id: "own_echo",
         title: "Your own echo",
         summary: "Your code answers each request with its text.",
-        properties: &properties::<4>("Same text", "An answer has the text of its request."),
+        properties: &properties::<5>("Same text", "An answer has the text of its request."),
         ..INFO
     };
     const EXAMPLE: &'static str = include_str!("../examples/echo.scenario");
@@ -50,7 +50,7 @@ impl Workload for UniqueIds {
         id: "own_unique_ids",
         title: "Your own unique ids",
         summary: "Your code hands out ids, and never the same one twice.",
-        properties: &properties::<4>("Unique ids", "No two answers have the same id."),
+        properties: &properties::<5>("Unique ids", "No two answers have the same id."),
         ..INFO
     };
     const EXAMPLE: &'static str = include_str!("../examples/unique_ids.scenario");

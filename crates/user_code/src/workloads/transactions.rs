@@ -50,7 +50,7 @@ const LISTS: Info = Info {
         ParamInfo::count(LENGTH_MAX.name, 4, 1..=32, "The most steps of a random transaction."),
         ParamInfo::choice(LEVEL.name, LEVEL.words, "The isolation level that the code promises."),
     ]),
-    properties: &properties::<4>(
+    properties: &properties::<5>(
         "Isolated",
         "Transactions see of each other only what the setting `consistency` allows.",
     ),

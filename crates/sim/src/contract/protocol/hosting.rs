@@ -2,7 +2,7 @@
 //!
 //! Their states mean nothing to a property, so the protocol watches the clients' calls instead.
 
-use super::{Op, Out, Protocol};
+use super::{Op, Out, Protocol, Servers};
 use crate::description::verdict::Verdicts;
 use crate::machine::truth::Truth;
 use interleave_model::spec::Service;
@@ -15,6 +15,9 @@ pub struct Hosting<P: Protocol> {
     /// Checks the properties when a call begins or ends.
     #[doc(hidden)]
     pub observe_call: ObserveCall<P>,
+    /// Checks the properties after an event at a server, at that time. Returns the effort of doing so.
+    #[doc(hidden)]
+    pub observe_server: ObserveServer<P>,
     /// Fills in what an operation leaves to its client, at the moment when it is sent.
     #[doc(hidden)]
     pub complete: Complete<P::Service>,
@@ -33,6 +36,9 @@ pub struct Hosting<P: Protocol> {
 type ObserveCall<P> =
     fn(&P, &mut <P as Protocol>::Monitor, ObservedCall<'_, P>, Truth<'_>, &mut Verdicts);
 
+type ObserveServer<P> =
+    fn(&P, &mut <P as Protocol>::Monitor, &Servers<'_, P>, (NodeId, Time), &mut Verdicts) -> u64;
+
 #[doc(hidden)]
 pub type Complete<S> = fn(&<S as Service>::Op, EarlierCalls<'_, S>) -> Option<<S as Service>::Op>;
 
@@ -45,6 +51,8 @@ pub type EarlierCalls<'a, S> =
 #[doc(hidden)]
 pub struct ObservedCall<'a, P: Protocol> {
     pub client: NodeId,
+    /// The serial number of its request.
+    pub number: Option<u64>,
     pub op: &'a Op<P>,
     pub called_at: Time,
     pub phase: Phase<&'a Out<P>>,

@@ -70,6 +70,7 @@ impl<'a> Runs<'a> {
             Some(program) => program.entries(terms.peers).into(),
             None => vec![entry(0, [Setup::CODE, old.code().unwrap_or_default()])],
         };
+        given.extend(old.invariants().map(|invariants| entry(0, [Setup::INVARIANTS, invariants])));
         let named = (self.params.servers..).zip(NAMES).take(script.clients as usize);
         given.extend(named.map(|(client, name)| entry(client, [Setup::NAME, name])));
         let params = Params { clients: script.clients, ..self.params.clone() };

@@ -13,13 +13,13 @@ use interleave_sim::kinds::NAMED;
 use interleave_sim::session::Setup;
 
 impl Reader {
-    /// Joins the lines of code of this run, or reads its program. Beside a protocol that runs no code,
+    /// Joins the lines of code and of invariants of this run, or reads its program. Beside a protocol that runs no code,
     /// they need no `first`.
     pub(super) fn code(&mut self, entry: &Entry, params: Option<&Params>, lines: &[Lexed<'_>]) {
         let lane = self.lane;
         let of_lane = (1..).zip(lines).filter(|(_, it)| lane_of(it).is_none_or(|it| it == lane));
         let program = of_lane.clone().find(|(_, lexed)| program::place_in(lexed).is_some());
-        let mut own = of_lane.filter(|(_, lexed)| lexed.code().is_some()).peekable();
+        let mut own = of_lane.filter(|(_, it)| it.code().or(it.invariant()).is_some()).peekable();
         let Some(workload) = entry.workload else {
             let is_wanted = lines.iter().filter_map(protocol_of).any(|it| it.runs_code);
             if let Some((line, _)) =
@@ -43,11 +43,19 @@ impl Reader {
         }
 
         let first = own.peek().map_or(1, |(line, ..)| *line);
-        let code = String::from_iter(own.flat_map(|(_, it)| [it.code().unwrap_or_default(), "\n"]));
+        let (mut code, mut invariants) = (String::new(), String::new());
+        for (_, lexed) in own {
+            let text = if lexed.code().is_some() { &mut code } else { &mut invariants };
+            text.push_str(lexed.code().or(lexed.invariant()).unwrap_or_default());
+            text.push('\n');
+        }
         if let Err(message) = (workload.availability)() {
             self.faults.push(*Diagnostic::new(1, 1, 0, message));
         }
         self.given.push((first, NodeId(0), vec![Setup::CODE.to_string(), code]));
+        if !invariants.is_empty() {
+            self.given.push((first, NodeId(0), vec![Setup::INVARIANTS.to_string(), invariants]));
+        }
     }
 }
 

@@ -18,7 +18,7 @@ pub(crate) use self::code::unknown_types;
 pub use self::finish::last_time;
 use super::keywords::{
     KEYWORDS, OF_ONE, UNKNOWN_START, clock_off, is_action, is_beside, is_client_name, is_clock_off,
-    is_known_start, unknown_start,
+    is_known_start, lane_of, unknown_start,
 };
 use crate::limits::MAX_DIAGNOSTICS;
 use crate::syntax::action::{ActionContext, action_words};
@@ -176,7 +176,8 @@ impl Reader {
                 let fault = Diagnostic::new(line, fault.column, fault.length, fault.message);
                 self.faults.push(*fault);
             } else if !lexed.tokens.is_empty()
-                && (lexed.code().is_none() || lexed.tokens.len() > 1 && !self.paired)
+                && (lexed.code().or(lexed.invariant()).is_none()
+                    || lane_of(lexed).is_some() && !self.paired)
                 && let Err(fault) = self.line_with_names(line, lexed, entry, params.as_ref())
             {
                 self.faults.push(*fault);

@@ -1,0 +1,67 @@
+// The observer: a process beside the nodes, which has their values and checks the invariants.
+
+import { apply, build } from './changes.js';
+import { placeOf, stop } from './errors.js';
+import { emit } from './host.js';
+import { inspect, words } from './inspect.js';
+import { titleOf } from './invariants.js';
+import { self } from './messages.js';
+
+/** @type {{name: string, check: import('./invariants.js').Invariant, memory: object}[]} */
+const invariants = [];
+/** @type {Map<string, any[]>} For each node the mirror of its values, if it has any. */
+const mirrors = new Map();
+/** The name of the invariant that is being checked. */
+let current = '';
+
+/** @type {typeof import('./invariants.js').invariant} */
+export function keep(name, check) {
+  invariants.push({ name: titleOf(name, check), check, memory: {} });
+}
+
+/**
+ * Compiles a node's invariant here, where it cannot reach that node's variables.
+ * @type {(name: string, place: [source: string, line: number]) => void}
+ */
+export function adopt(name, [source, line]) {
+  const head = `'use strict';${'\n'.repeat(line - 1)}`;
+  try {
+    keep(name, globalThis.eval(`${head}(${source})`));
+  } catch {
+    // The source of a method is no expression.
+    keep(name, Object.values(globalThis.eval(`${head}({${source}})`))[0]);
+  }
+}
+
+/** @type {(id: string, patch: import('./changes.js').Patch) => void} */
+export function update(id, patch) {
+  if (!mirrors.has(id)) mirrors.set(id, []);
+  apply(patch, mirrors.get(id) ?? []);
+  checkAll();
+}
+
+function checkAll() {
+  for (const { name, check, memory } of invariants) {
+    current = name;
+    // Each gets copies, so that it may sort them or keep them in its memory.
+    const nodes = [];
+    for (const id of self.ids) {
+      const mirror = mirrors.get(id)?.[0];
+      if (!mirror) continue;
+      const values = build(mirror);
+      values.id = id;
+      nodes.push(values);
+    }
+    try {
+      if (check(nodes, memory) === false) emit('assert', name, '');
+    } catch (error) {
+      const hint = error instanceof ReferenceError ? '; an invariant sees only its arguments, so show that value' : '';
+      stop(`“${name}” threw ${inspect(error, 200)}${hint}`, placeOf(error));
+    }
+  }
+}
+
+/** @type {(holds: unknown, ...values: unknown[]) => void} */
+export function assert(holds, ...values) {
+  if (!holds) emit('assert', current, words(values));
+}

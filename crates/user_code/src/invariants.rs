@@ -1,0 +1,206 @@
+//! Invariants across nodes, and the assertions of the code.
+//!
+//! A node reports its calls of `node.invariant`, and how its shown values change. The *observer*, a
+//! process outside the cluster, keeps these values and runs the invariants. It is a part of the monitor,
+//! so it rewinds and branches with the run, and no node can notice it.
+
+use std::iter;
+use std::rc::Rc;
+
+use super::body::shortened;
+use super::budget::{Budget, Expense, Limits, START, effort_of};
+use super::node::{Report, State};
+use super::tables::{InvariantsOf, Property, SENTENCE_MAX};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_sandbox::{Boot, Clocks, Effect, Fault, News, Observation, Process, Program, Turn};
+use interleave_sim::verdict::Verdicts;
+
+/// The most invariants that the code may name in a run.
+const INVARIANTS_MAX: usize = 32;
+
+/// The JavaScript of a run.
+#[derive(Clone)]
+pub struct Scripts {
+    pub node: Program,
+    /// The invariants that the scenario gives.
+    pub observer: Program,
+}
+
+/// An event at a node.
+#[derive(Clone, Copy)]
+pub struct Occasion<'a> {
+    pub scripts: &'a Scripts,
+    pub key: InvariantsOf,
+    pub names: NodeNames,
+    /// The number of nodes that run the code.
+    pub peers: u32,
+    pub node: NodeId,
+    pub now: Time,
+}
+
+#[derive(Clone, Default)]
+pub struct Invariants {
+    /// `None` until a node has something to tell.
+    observer: Option<Process>,
+    /// The names and sources of the code's invariants.
+    known: Vec<[Rc<str>; 2]>,
+    /// A bit for each node whose values the observer has.
+    listed: u64,
+    budget: Budget,
+    effort: u64,
+    /// Only the first finding counts, so checking ends there.
+    has_ended: bool,
+}
+
+/// Why checking ends.
+enum End {
+    Broken(String),
+    Stopped(Fault),
+}
+
+impl Invariants {
+    /// Checks what an event has changed. Returns the effort.
+    pub fn observe(&mut self, at: Occasion<'_>, state: &State, verdicts: &mut Verdicts) -> u64 {
+        if self.has_ended {
+            return 0;
+        }
+        let before = self.effort;
+        if let Err(end) = self.follow(at, state) {
+            (self.has_ended, self.observer) = (true, None);
+            match end {
+                End::Broken(why) => {
+                    verdicts.report(at.key, &[at.node], || shortened(&why, SENTENCE_MAX));
+                }
+                End::Stopped(Fault { message, line, .. }) => {
+                    let why = format!("an invariant stopped{}: {message}", at.in_observer(line));
+                    verdicts.report(Property::CodeRuns, &[], || shortened(&why, SENTENCE_MAX));
+                    verdicts.allow_breach(at.key, "an invariant has stopped with an error");
+                }
+            }
+        }
+        self.effort - before
+    }
+
+    fn follow(&mut self, at: Occasion<'_>, state: &State) -> Result<(), End> {
+        let (id, bit) = (|| at.names.name(at.node), 1 << at.node.0);
+        if state.process.is_none() && self.listed & bit != 0 {
+            self.listed &= !bit;
+            self.tell(at, News::Gone { id: &id() })?;
+        }
+        for report in state.reports.iter() {
+            let Report::Observed(observation) = report else { continue };
+            match observation {
+                Observation::Assertion { text, line, .. } => {
+                    let (place, text) = (in_code(*line), after_colon(text));
+                    return Err(End::Broken(format!(
+                        "an assertion fails in {}{place}{text}",
+                        id()
+                    )));
+                }
+                Observation::Invariant { name, source, line } => {
+                    self.adopt(at, [name.clone(), source.clone()], *line)?;
+                }
+                Observation::Values { changes, fuel } => {
+                    self.charge_fuel(at, *fuel)?;
+                    let Some(changes) = changes else { continue };
+                    self.listed |= bit;
+                    self.charge(at, Expense::Stored(2 * changes.len()))?;
+                    self.tell(at, News::Values { id: &id(), changes })?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Passes on an invariant that the code has named in a line, unless some life of some node already has.
+    fn adopt(&mut self, at: Occasion<'_>, it: [Rc<str>; 2], line: Option<u32>) -> Result<(), End> {
+        if self.known.contains(&it) {
+            return Ok(());
+        }
+        if self.known.len() == INVARIANTS_MAX {
+            let message = format!("a run has at most {INVARIANTS_MAX} invariants of the code");
+            return Err(End::Stopped(message.into()));
+        }
+        let [name, source] = &it;
+        let line = match at.scripts.node.code().split_once(&**source) {
+            Some((before, _)) => before.split('\n').count(),
+            None => line.unwrap_or(1) as usize,
+        };
+        self.tell(at, News::Invariant { name, source, line: at.given_lines() as usize + line })?;
+        self.known.push(it);
+        Ok(())
+    }
+
+    fn tell(&mut self, at: Occasion<'_>, news: News<'_>) -> Result<(), End> {
+        let mut observer = match self.observer.take() {
+            Some(observer) => observer,
+            None => self.start(at)?,
+        };
+        let turn = observer.tell(news);
+        self.observer = Some(observer);
+        self.judge(at, &turn)
+    }
+
+    fn start(&mut self, at: Occasion<'_>) -> Result<Process, End> {
+        let ids = &Vec::from_iter((0..at.peers).map(|it| at.names.name(NodeId(it))));
+        let (disk, clocks) = (&mut iter::empty(), Clocks::default());
+        let boot = Boot { id: "", ids, disk, seed: 0, first_msg_id: 0, clocks };
+        let (observer, turn) = Process::start(&at.scripts.observer, boot);
+        self.effort += START;
+        self.judge(at, &turn).map(|()| observer)
+    }
+
+    fn judge(&mut self, at: Occasion<'_>, turn: &Turn) -> Result<(), End> {
+        self.effort += effort_of(turn);
+        for effect in &turn.effects {
+            match effect {
+                Effect::Observed(Observation::Assertion { invariant, text, line }) => {
+                    let how =
+                        if text.is_empty() { at.in_observer(*line) } else { after_colon(text) };
+                    return Err(End::Broken(format!("the invariant “{invariant}” is broken{how}")));
+                }
+                Effect::Log { text, .. } => self.charge(at, Expense::Stored(text.len()))?,
+                _ => {}
+            }
+        }
+        match &turn.fault {
+            Some(fault) => Err(End::Stopped(fault.clone())),
+            None => self.charge_fuel(at, turn.fuel),
+        }
+    }
+
+    /// Reading and checking the values may take as much fuel as the nodes have together.
+    fn charge_fuel(&mut self, at: Occasion<'_>, fuel: u64) -> Result<(), End> {
+        self.charge(at, Expense::Fuel(fuel / u64::from(at.peers)))
+    }
+
+    fn charge(&mut self, at: Occasion<'_>, expense: Expense) -> Result<(), End> {
+        let charged = self.budget.charge(expense, at.now, 1, &Limits::OF_CODE);
+        charged.map_err(|why| End::Stopped(format!("{why}; show fewer values").into()))
+    }
+}
+
+impl Occasion<'_> {
+    fn given_lines(self) -> u32 {
+        self.scripts.observer.code().lines().count() as u32
+    }
+
+    /// Names a line of the observer, in which the code's lines follow those that the scenario gives.
+    fn in_observer(self, line: Option<u32>) -> String {
+        match line {
+            Some(line) if line <= self.given_lines() => {
+                format!(" at line {line} of the invariants")
+            }
+            _ => in_code(line.map(|line| line - self.given_lines())),
+        }
+    }
+}
+
+/// Names a line of the code, if it is known.
+pub fn in_code(line: Option<u32>) -> String {
+    line.map_or(String::new(), |line| format!(" at line {line} of the code"))
+}
+
+fn after_colon(text: &str) -> String {
+    if text.is_empty() { String::new() } else { format!(": {text}") }
+}
