@@ -86,7 +86,11 @@ impl Host {
 
     /// Records why the interpreter has trapped.
     pub fn note_trap(&mut self, js: &mut QuickJs) {
-        let message = if js.0.global(FUEL) < 0 {
+        let message = if js.0.global(FUEL) < 0 && self.output.watches_clock {
+            "it did not finish one event within its fuel; Date.now() and performance.now() stand \
+             still while code runs, so wait with `await node.sleep(ms)`"
+                .into()
+        } else if js.0.global(FUEL) < 0 {
             "it did not finish one event within its fuel, as in an endless loop".into()
         } else if js.0.global(SPARE_PAGES) < 0 {
             format!("it needed more than {} MiB of memory", self.memory_bytes / MIB)

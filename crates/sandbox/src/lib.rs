@@ -11,6 +11,7 @@
 //! | `prelude` | the JavaScript that gives the code `node`, timers and `console`, and checks invariants |
 //! | `wire` | the texts that go to the prelude, and the checks of those that come back |
 //! | `host`, `machine` | one interpreter with the prelude, which handles one event at a time |
+//! | `causes` | reads the code of a fault, to say more than the interpreter does |
 //! | `history`, `snapshots`, `pool` | bring a machine into the state after any list of inputs |
 //! | [`programs`] | in place of JavaScript, a whole program that reads and writes lines |
 //!
@@ -27,6 +28,7 @@ mod quickjs;
 mod wire;
 mod host;
 mod machine;
+mod causes;
 mod history;
 mod snapshots;
 mod pool;

@@ -18,7 +18,9 @@ const PRELUDE: &[(&str, &str)] = &[
     ("host.js", include_str!("prelude/host.js")),
     ("inspect.js", include_str!("prelude/inspect.js")),
     ("errors.js", include_str!("prelude/errors.js")),
+    ("losses.js", include_str!("prelude/losses.js")),
     ("values.js", include_str!("prelude/values.js")),
+    ("clone.js", include_str!("prelude/clone.js")),
     ("time.js", include_str!("prelude/time.js")),
     ("random.js", include_str!("prelude/random.js")),
     ("disk.js", include_str!("prelude/disk.js")),
@@ -112,12 +114,13 @@ impl Machine {
     }
 
     /// Compiles the code on top of the prelude, and runs none of it.
-    pub fn load_code(&mut self, Program { code, role }: &Program) -> Result<Snapshot, Fault> {
+    pub fn load_code(&mut self, program: &Program) -> Result<Snapshot, Fault> {
+        let Program { code, role } = program;
         let file = if *role == Role::Observer { FILE_OF_OBSERVER } else { FILE };
         self.prepare(|machine| {
             machine.entries.frames = Frames::of_file(&mut machine.js(), file)?;
             machine.entries.is_watched = matches!(role, Role::Node { is_watched: true, .. });
-            machine.deliver(&wire::configure(*role))?;
+            machine.deliver(&wire::configure(program))?;
             // The code is checked alone first, because a stray brace would close the function.
             let script = machine.eval(file, code, Eval::SyntaxOnly)?;
             machine.js().free(script)?;

@@ -9,7 +9,7 @@ use std::rc::{Rc, Weak};
 use super::history::{Life, Step};
 use super::limits;
 use super::machine::{Machine, Snapshot};
-use super::program::Program;
+use super::program::{Program, Role};
 use super::snapshots::Snapshots;
 use super::turn::{Fault, Shown};
 
@@ -43,7 +43,10 @@ impl Pool {
             Ok(machine) => machine,
             Err(fault) => return Step::new(previous, event, fault.into()),
         };
-        let turn = machine.handle(event, limits::memory_bytes(life.nodes));
+        let mut turn = machine.handle(event, limits::memory_bytes(life.nodes));
+        if life.program.role != Role::Observer {
+            turn.fault = turn.fault.map(|fault| fault.explained(&life.program.code));
+        }
         let step = Step::new(previous, event, turn);
         if step.turn.fault.is_some() {
             self.machines.push((Weak::new(), machine));
@@ -68,14 +71,18 @@ impl Pool {
         if let Some((_, start)) = self.programs.iter().find(|(known, _)| known == program) {
             return Ok(start.clone());
         }
+        let start = Rc::new(self.load(program).map_err(|fault| self.explained(fault, program))?);
+        self.programs.insert(0, (program.clone(), start.clone()));
+        self.programs.truncate(PROGRAMS_MAX);
+        Ok(start)
+    }
+
+    fn load(&mut self, program: &Program) -> Result<Snapshot, Fault> {
         let prelude = self.prelude()?;
         let mut machine = self.machine_from(&prelude, 1)?;
         let start = machine.load_code(program);
         self.machines.push((Weak::new(), machine));
-        let start = Rc::new(start.map_err(|fault| self.explained(fault, program))?);
-        self.programs.insert(0, (program.clone(), start.clone()));
-        self.programs.truncate(PROGRAMS_MAX);
-        Ok(start)
+        start
     }
 
     /// The interpreter reports an `await` in a plain function as missing punctuation. That is the cause
@@ -84,9 +91,9 @@ impl Pool {
         let plain = Program { code: program.code.replace("await ", "\t").into(), ..*program };
         if plain == *program
             || fault.line.is_none()
-            || self.compile(&plain).is_err_and(|it| it.line <= fault.line)
+            || self.load(&plain).is_err_and(|it| it.line <= fault.line)
         {
-            return fault;
+            return fault.explained_syntax(&program.code);
         }
         let message = "SyntaxError: `await` needs `async` before its function: `async (req) => …`";
         Fault { message: message.to_string(), ..fault }

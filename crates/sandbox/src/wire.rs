@@ -6,12 +6,12 @@
 
 use std::rc::Rc;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::limits::{
     EFFECTS_PER_EVENT, JSON_BYTES, KIB, LABEL_CHARS, LOGS_PER_EVENT, MIB, SHOWN_ITEMS, TEXT_CHARS,
 };
-use super::program::Role;
+use super::program::{Program, Role};
 use super::turn::{Boot, Clocks, Effect, Fault, Input, News, Observation, Shown};
 
 /// Of a longer record, this much shows that one of its fields is too long.
@@ -23,9 +23,14 @@ pub fn look() -> String {
 }
 
 /// The event that precedes the code.
-pub fn configure(role: Role) -> String {
-    let is_strict = !matches!(role, Role::Node { is_strict: false, .. });
-    format!("[\"configure\",null,null,{is_strict},{}]", role == Role::Observer)
+pub fn configure(Program { code, role }: &Program) -> String {
+    let signs = ["class", "prototype", "PrototypeOf", "__proto__", "Object.create", "Symbol"];
+    let settings = json!({
+        "isStrict": !matches!(role, Role::Node { is_strict: false, .. }),
+        "isObserver": *role == Role::Observer,
+        "hasClasses": signs.iter().any(|sign| code.contains(sign)),
+    });
+    format!("[\"configure\",null,null,{settings}]")
 }
 
 pub fn boot(Boot { id, ids, disk, seed, first_msg_id, clocks }: Boot) -> String {
@@ -64,6 +69,8 @@ pub struct Output {
     pub shown: Vec<(String, Shown)>,
     /// How the shown values have changed.
     pub changes: Option<Rc<str>>,
+    /// Whether the code has read its clocks as often as a busy wait does.
+    pub watches_clock: bool,
     logs: usize,
     has_failed_assertion: bool,
 }
@@ -112,6 +119,10 @@ impl Output {
             }
             "values" => {
                 self.changes = Some(first.into());
+                return Ok(());
+            }
+            "clock" => {
+                self.watches_clock = true;
                 return Ok(());
             }
             "fault" => return Err(fault(first, second)),

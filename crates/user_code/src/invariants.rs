@@ -71,7 +71,11 @@ impl Invariants {
                 End::Broken(why) => {
                     verdicts.report(at.key, &[at.node], || shortened(&why, SENTENCE_MAX));
                 }
-                End::Stopped(Fault { message, line, .. }) => {
+                End::Stopped(fault) => {
+                    // The observer has no exact columns for a function that a node has named.
+                    let code = [at.scripts.observer.code(), at.scripts.node.code()].concat();
+                    let Fault { message, line, .. } =
+                        Fault { column: None, ..fault }.explained(&code);
                     let why = format!("an invariant stopped{}: {message}", at.in_observer(line));
                     verdicts.report(Property::CodeRuns, &[], || shortened(&why, SENTENCE_MAX));
                     verdicts.allow_breach(at.key, "an invariant has stopped with an error");

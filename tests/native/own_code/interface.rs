@@ -3,16 +3,8 @@
 use interleave::sim::session::Outcome;
 use interleave::types::{MessageName, NodeId};
 
-use super::{play, text, violations};
+use super::{logs, play, text, violations};
 use crate::scenario_cli::{interleave_with, out};
-
-/// What the nodes have logged, in order.
-fn logs(lines: &str, code: &str) -> Vec<String> {
-    let mut run = play(lines, code);
-    assert_eq!(run.verdicts()[0].finding, None);
-    let notes = (1..=run.head()).flat_map(|step| run.event(step).unwrap().notes.clone());
-    notes.filter(|note| note.id == "log").map(|note| note.plain.replace(" logs", "")).collect()
-}
 
 #[test]
 fn the_code_gets_maelstroms_bodies_with_the_ids_of_the_stage() {
@@ -102,7 +94,7 @@ fn a_slip_is_named_with_its_node_and_line() {
         ("req.boddy.message", "TypeError"),
     ] {
         let code = format!("node.on('read', (req) => {{\n{slip};\n}});");
-        let found = violations("own_broadcast; at 1s c2 read", &code);
+        let found = violations("own_broadcast strict=off; at 1s c2 read", &code);
         assert!(found.starts_with("n2 stopped at line 2 of the code: "), "{found}");
         assert!(found.contains(expected), "{found}");
     }

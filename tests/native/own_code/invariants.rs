@@ -7,7 +7,7 @@ use interleave::fuzz::user_code::{self, Plan};
 use interleave::lesson::code::code_in;
 use interleave::scenario::{Document, link, parse_full};
 use interleave::sim::action::{Action, Target};
-use interleave::sim::session::{Session, Watch};
+use interleave::sim::session::Session;
 use interleave::types::NodeId;
 
 use super::{play, read, text, violations};
@@ -35,10 +35,7 @@ fn with_given(lines: &str, code: &str) -> String {
 }
 
 fn run_of(text: &str) -> Box<dyn Session> {
-    let scenario = read(text);
-    let mut run = scenario.start(Watch::ALL).unwrap();
-    run.run_to(scenario.until, u64::MAX);
-    run
+    super::run_of(&read(text))
 }
 
 /// The ids of the violated properties, with their times and sentences.

@@ -1,5 +1,6 @@
 //! Scenarios whose nodes run the user's JavaScript.
 
+mod causes;
 mod fuzzing;
 mod interface;
 mod invariants;
@@ -27,7 +28,10 @@ fn read(text: &str) -> FullScenario {
 }
 
 fn play(lines: &str, code: &str) -> Box<dyn Session> {
-    let scenario = read(&text(lines, code));
+    run_of(&read(&text(lines, code)))
+}
+
+fn run_of(scenario: &FullScenario) -> Box<dyn Session> {
     let mut session = scenario.start(Watch::ALL).expect("it starts");
     session.run_to(scenario.until, u64::MAX);
     session
@@ -35,8 +39,20 @@ fn play(lines: &str, code: &str) -> Box<dyn Session> {
 
 /// The sentences of all violations of a run.
 fn violations(lines: &str, code: &str) -> String {
-    let findings = play(lines, code).verdicts().into_iter().filter_map(|it| it.finding);
+    sentences(&*play(lines, code))
+}
+
+fn sentences(run: &dyn Session) -> String {
+    let findings = run.verdicts().into_iter().filter_map(|it| it.finding);
     Vec::from_iter(findings.map(|it| it.because)).join(" | ")
+}
+
+/// What the nodes have logged, in order.
+fn logs(lines: &str, code: &str) -> Vec<String> {
+    let mut run = play(lines, code);
+    assert_eq!(run.verdicts()[0].finding, None);
+    let notes = (1..=run.head()).flat_map(|step| run.event(step).unwrap().notes.clone());
+    notes.filter(|note| note.id == "log").map(|note| note.plain.replace(" logs", "")).collect()
 }
 
 /// The names and texts of the files in a folder of `tests/data/code`.

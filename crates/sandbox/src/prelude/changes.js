@@ -30,11 +30,35 @@ export function diff(values, mirrors, parents) {
     mirrors.length = length;
   }
   for (let place = 0; place < length; place++) {
-    if (values[place] === mirrors[place]) continue;
+    if (values[place] === mirrors[place] || isSame(values[place], mirrors[place])) continue;
     const change = changeAt(values[place], mirrors, place, parents);
     if (change !== undefined) (patch ||= [length]).push(place, change);
   }
   return patch;
+}
+
+/**
+ * Tells quickly that an array or a plain object has not changed, as most have not. It may say no to others.
+ * @type {(value: any, mirror: any) => boolean}
+ */
+export function isSame(value, mirror) {
+  const kind = mirror?.kind;
+  let place = 0;
+  if (kind === 'array') {
+    const { items } = mirror;
+    if (!isArray(value) || value.length !== items.length) return false;
+    for (const { length } = items; place < length; place++) {
+      if (value[place] !== items[place] && !isSame(value[place], items[place])) return false;
+    }
+    return true;
+  }
+  if (kind !== 'object' || value?.constructor !== Object) return kind === 'undefined' && value === undefined;
+  const { keys, items } = mirror;
+  for (const key in value) {
+    if (key !== keys[place] || (value[key] !== items[place] && !isSame(value[key], items[place]))) return false;
+    place++;
+  }
+  return place === keys.length;
 }
 
 /** @type {(value: any, mirrors: any[], place: number, parents: unknown[]) => Change | undefined} */

@@ -3,6 +3,10 @@
 import { emit, settings } from './host.js';
 import { inspect, log } from './inspect.js';
 
+// Two of Maelstrom's codes. Both leave open whether the request took effect.
+export const TIMEOUT = 0;
+export const CRASH = 13;
+
 /** The innermost line and column of the code in a stack trace. */
 const PLACE = /\bcode\.js:(\d+:\d+)/;
 /** The same in the observer, whose code has the name of all that `eval` compiles. */
@@ -38,12 +42,38 @@ export function stop(message, place = '') {
 
 /**
  * Logs an error that has a code, and stops the node at any other.
- * @param {any} error
+ * @param {unknown} thrown
  */
-export function uncaught(error) {
+export function uncaught(thrown) {
+  const error = causeOf(thrown);
   if (typeof error?.code === 'number') log(`uncaught error ${error.code}: ${textOf(error)}`);
-  else if (error instanceof Error) stop(`${error.name}: ${error.message}`, placeOf(error));
+  else if (error instanceof Error) stop(describe(error), placeOf(error));
   else stop(`it threw ${inspect(error)}`);
+}
+
+/**
+ * Looks into the error of `Promise.any`: at a mistake if it holds one, or else at all its codes together.
+ * @param {any} error
+ * @returns {any}
+ */
+export function causeOf(error) {
+  if (!(error instanceof AggregateError) || error.message || 'code' in error) return error;
+  const errors = error.errors.map(causeOf);
+  const mistake = errors.findIndex((it) => typeof it?.code !== 'number');
+  if (mistake >= 0) return errors[mistake];
+  const text = errors.map(textOf).join('; ') || 'Promise.any got no promises';
+  if (!settings.isStrict || errors.length === 0) return Object.assign(error, { message: text });
+  const { code } = errors[0];
+  return new RpcError(errors.every((it) => it.code === code) ? code : CRASH, text);
+}
+
+/**
+ * A built-in that misses its callback says `not a function`, as if it were none itself.
+ * @param {Error} error
+ */
+export function describe({ name, message, stack }) {
+  const builtIn = message === 'not a function' && /^ *at (\S+) \(native\)/.exec(`${stack}`)?.[1];
+  return `${name}: ${builtIn ? `${builtIn}(…) needs a function as its argument` : message}`;
 }
 
 /** @param {Record<string, unknown>} error */

@@ -1,7 +1,14 @@
 // The only way out of the interpreter. `wire.rs` reads the records.
 
-/** See `Role` in `program.rs`. */
-export const settings = { isStrict: false, isObserver: false };
+export const settings = {
+  // See `Role` in `program.rs` for these two.
+  isStrict: false,
+  isObserver: false,
+  /** Whether the code mentions classes, prototypes or symbols, which leave no trace in JSON. */
+  hasClasses: false,
+  /** True while the shown values are read for the observer. */
+  isReporting: false,
+};
 
 /** @type {(record: string) => void} */
 let host;
@@ -13,7 +20,7 @@ export function setHost(receiver) {
 
 /**
  * Hands a record to the host. If it is a fault or exceeds a limit, this does not return.
- * @param {'send' | 'set' | 'clear' | 'store' | 'log' | 'show' | 'assert' | 'invariant' | 'values' | 'fault'} kind
+ * @param {'send' | 'set' | 'clear' | 'store' | 'log' | 'show' | 'assert' | 'invariant' | 'values' | 'clock' | 'fault'} kind
  * @param {string | number} first Has no line break.
  * @param {string | number} second
  */

@@ -1,10 +1,9 @@
 // A node's part in invariants: it names them, and tells the observer how its shown values change.
 
-import { diff } from './changes.js';
+import { diff, isSame } from './changes.js';
 import { misuse, stop } from './errors.js';
-import { emit } from './host.js';
+import { emit, settings } from './host.js';
 import { hasOpened } from './messages.js';
-import { withoutDrawing } from './random.js';
 import { readShown } from './show.js';
 import { stringify } from './values.js';
 
@@ -39,19 +38,22 @@ export function titleOf(name, check) {
 /** The host calls this after each event of a run with invariants. */
 export function report() {
   let patch;
+  settings.isReporting = true;
   try {
-    patch = withoutDrawing(changes);
+    patch = changes();
   } catch {
     // A getter has thrown, and has left the mirror half done.
     mirrors = [];
     patch = [0];
   }
+  settings.isReporting = false;
   if (patch) emit('values', stringify(patch), '');
 }
 
 /** A node that cannot show anything yet is left out, so that no invariant trips over its missing values. */
 function changes() {
   const { values, isComplete } = readShown();
+  if (isComplete && isSame(values, mirrors[0])) return 0;
   const isReady = (isComplete && hasOpened()) || Object.keys(values).length > 0;
   return diff(isReady ? [values] : [], mirrors, []);
 }

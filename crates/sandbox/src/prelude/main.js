@@ -1,5 +1,6 @@
 // Defines the globals that the code sees, and the functions that `machine.rs` calls.
 
+import { structuredClone } from './clone.js';
 import { console } from './console.js';
 import { disk, mount } from './disk.js';
 import { sealed, uncaught } from './errors.js';
@@ -10,7 +11,7 @@ import { adopt, assert, keep, update } from './observer.js';
 import { random, seedRandom } from './random.js';
 import { look, show } from './show.js';
 import { clearTimer, clocks, fire, NodeDate, performance, setInterval, setTimeout, sleep } from './time.js';
-import { parse, structuredClone } from './values.js';
+import { noticeBuiltIns, parse } from './values.js';
 
 /** @type {typeof rpc} */
 const retryRPC = (dest, body) => rpc(dest, body).catch(() => retryRPC(dest, body));
@@ -55,11 +56,12 @@ function boot([id, ids, nextMsgId, seed], stored) {
 
 /**
  * Defines the globals that differ between a node and the observer.
- * @type {(isStrict: boolean, isObserver: boolean) => void}
+ * @type {(role: Partial<typeof settings>) => void}
  */
-function configure(isStrict, isObserver) {
-  Object.assign(settings, { isStrict, isObserver });
-  if (isObserver) {
+function configure(role) {
+  Object.assign(settings, role);
+  if (settings.isStrict) noticeBuiltIns();
+  if (settings.isObserver) {
     Object.defineProperty(globalThis, 'node', { value: sealed('node', { invariant: keep, nodeIds: node.nodeIds }) });
     Object.assign(globalThis, { console: { ...console, assert } });
     return;
@@ -97,6 +99,7 @@ const prelude = {
     const { 0: kind, 1: wall, 2: monotonic, 3: first, 4: second } = parse(json);
     clocks.wall = wall ?? clocks.wall;
     clocks.monotonic = monotonic ?? clocks.monotonic;
+    clocks.reads = 0;
     EVENTS[kind](first, second);
   },
 

@@ -1,16 +1,12 @@
 // Handlers, messages and calls, with the bodies of Maelstrom's protocol.
 
-import { misuse, RpcError, stop, textOf, uncaught } from './errors.js';
-import { emit } from './host.js';
-import { clearTimer, setTimeout } from './time.js';
+import { causeOf, CRASH, misuse, RpcError, stop, textOf, TIMEOUT, uncaught } from './errors.js';
+import { emit, settings } from './host.js';
+import { checkDelay, clearTimer, start } from './time.js';
 import { encode } from './values.js';
 
 /** @typedef {{type: string, [field: string]: any}} Body */
 /** @typedef {{src: string, dest: string, body: Body}} Message */
-
-// Two of Maelstrom's codes. Both leave open whether the request took effect.
-const TIMEOUT = 0;
-const CRASH = 13;
 
 export const self = { id: '', ids: [''], peers: [''], nextMsgId: 0 };
 
@@ -29,6 +25,9 @@ let hasOwnIds = false;
 export function on(type, handler) {
   if (typeof type !== 'string') throw misuse("node.on needs a type such as 'echo' first", type);
   if (typeof handler !== 'function') throw misuse('node.on needs a function after the type', handler);
+  if (settings.isStrict && (handlers.get(type) ?? handler) !== handler) {
+    stop(`a second node.on('${type}', …) would replace the first; a type has one handler`);
+  }
   handlers.set(type, handler);
 }
 
@@ -45,7 +44,7 @@ export function reply(req, body) {
     throw misuse('node.reply needs the whole request first, with src and body', req);
   }
   check('node.reply', req.src, body);
-  emit('send', encode({ ...body, in_reply_to: req.body.msg_id }, 'a message'), req.src);
+  emit('send', encode({ ...body, in_reply_to: req.body.msg_id }, 'a message', body), req.src);
   answered.add(req.body);
 }
 
@@ -53,9 +52,10 @@ export function reply(req, body) {
 export function rpc(dest, body, timeoutMs = 1000) {
   check('node.rpc', dest, body);
   if (typeof timeoutMs !== 'number') throw misuse('node.rpc needs milliseconds after the body', timeoutMs);
+  checkDelay('node.rpc', timeoutMs);
   const id = self.nextMsgId++;
-  emit('send', encode({ ...body, msg_id: id }, 'a message'), dest);
-  const timer = setTimeout(timeOut, timeoutMs, id, dest, body.type, timeoutMs);
+  emit('send', encode({ ...body, msg_id: id }, 'a message', body), dest);
+  const timer = start(timeOut, timeoutMs, [id, dest, body.type, timeoutMs], false);
   return new Promise((resolve, reject) => calls.set(id, { resolve, reject, timer, dest, type: body.type }));
 }
 
@@ -126,8 +126,9 @@ function unhandled(req) {
   else if (req.src !== 'c0') stop(`it got '${type}' from ${req.src}, but has no node.on('${type}', …)`);
 }
 
-/** @type {(req: Message, error: any) => void} */
-function fail(req, error) {
+/** @type {(req: Message, thrown: unknown) => void} */
+function fail(req, thrown) {
+  const error = causeOf(thrown);
   uncaught(error);
   if (req.body.msg_id !== undefined && !answered.has(req.body)) {
     reply(req, { type: 'error', code: error.code, text: textOf(error) });

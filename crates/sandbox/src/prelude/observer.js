@@ -1,7 +1,7 @@
 // The observer: a process beside the nodes, which has their values and checks the invariants.
 
 import { apply, build } from './changes.js';
-import { placeOf, stop } from './errors.js';
+import { describe, placeOf, stop } from './errors.js';
 import { emit } from './host.js';
 import { inspect, words } from './inspect.js';
 import { titleOf } from './invariants.js';
@@ -56,7 +56,7 @@ function checkAll() {
       if (check(nodes, memory) === false) emit('assert', name, '');
     } catch (error) {
       const hint = error instanceof ReferenceError ? '; an invariant sees only its arguments, so show that value' : '';
-      stop(`“${name}” threw ${inspect(error, 200)}${hint}`, placeOf(error));
+      stop(`“${name}” threw ${error instanceof Error ? describe(error) : inspect(error)}${hint}`, placeOf(error));
     }
   }
 }

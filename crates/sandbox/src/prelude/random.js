@@ -1,5 +1,7 @@
 // `Math.random` from a seed, by Chris Doty-Humphrey's generator sfc32.
 
+import { settings } from './host.js';
+
 let [a, b, c, counter] = [0, 0, 0, 1];
 
 /** @param {[number, number]} halves */
@@ -12,20 +14,9 @@ export function seedRandom([high, low]) {
 
 /** Has 53 random bits, so that ids made of it collide as rarely as elsewhere. */
 export function random() {
+  // Invariants must not change which numbers the node draws.
+  if (settings.isReporting) return 0;
   return ((next() >>> 5) * 0x4000000 + (next() >>> 6)) / 0x20000000000000;
-}
-
-/**
- * Does some work, and puts back the numbers that it has drawn.
- * @type {<T>(work: () => T) => T}
- */
-export function withoutDrawing(work) {
-  const before = { a, b, c, counter };
-  try {
-    return work();
-  } finally {
-    ({ a, b, c, counter } = before);
-  }
 }
 
 function next() {

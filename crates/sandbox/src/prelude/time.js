@@ -1,28 +1,51 @@
 // The node's clocks and timers. Time stands still during an event.
 
 import { misuse, stop } from './errors.js';
-import { emit } from './host.js';
+import { emit, settings } from './host.js';
+import { inspect } from './inspect.js';
 
 const TIMERS_MAX = 5000;
 const DELAY_MS_MAX = 2 ** 31 - 1;
+/** If an event reads the clocks so often and then runs out of fuel, it has probably waited for them. */
+const READS_OF_A_WAIT = 200;
 
 const { floor, round } = Math;
 
-/** In microseconds. */
-export const clocks = { wall: 0, monotonic: 0 };
+/** In microseconds, and how often this event has read them. */
+export const clocks = { wall: 0, monotonic: 0, reads: 0 };
 
 /** @type {Map<number, {callback: Function, values: unknown[], intervalUs: number}>} */
 const timers = new Map();
 let lastId = 0;
 
-/** @type {(callback: Function, ms?: number, ...values: unknown[]) => number} */
-export const setTimeout = (callback, ms, ...values) => start(callback, ms, values, false);
+/** @type {(callback: Function, ...delayAndValues: any[]) => number} */
+export function setTimeout(callback, ...values) {
+  if (values.length > 0 && typeof callback === 'function') checkDelay('setTimeout', values[0]);
+  return start(callback, values.shift(), values, false);
+}
 
-/** @type {typeof setTimeout} */
-export const setInterval = (callback, ms, ...values) => start(callback, ms, values, true);
+/** @type {(callback: Function, ms: number, ...values: unknown[]) => number} */
+export function setInterval(callback, ms, ...values) {
+  if (typeof callback === 'function') checkDelay('setInterval', ms);
+  return start(callback, ms, values, true);
+}
 
-/** @param {number} ms */
-export const sleep = (ms) => new Promise((resolve) => start(resolve, ms, [], false));
+/** @param {[ms?: number]} delay */
+export function sleep(...delay) {
+  if (delay.length > 0) checkDelay('node.sleep', delay[0]);
+  return new Promise((resolve) => start(resolve, delay[0], [], false));
+}
+
+/**
+ * Stops a strict node at a delay that JavaScript would silently take for none. A deadline may be past.
+ * @type {(caller: string, ms: unknown) => void}
+ */
+export function checkDelay(caller, ms) {
+  if (typeof ms === 'number' && ms > -Infinity) return;
+  if (!settings.isStrict || (typeof ms === 'string' && ms !== '' && +ms > -Infinity)) return;
+  const hint = ms !== ms ? '; is a value undefined, or does a call such as Math.random() lack its brackets?' : '';
+  stop(`${caller} needs a number of milliseconds, but got ${inspect(ms, 80, 1)}${hint}`);
+}
 
 /** @param {number} id */
 export function clearTimer(id) {
@@ -30,7 +53,7 @@ export function clearTimer(id) {
 }
 
 /** @type {(callback: Function, ms: number | undefined, values: unknown[], repeats: boolean) => number} */
-function start(callback, ms, values, repeats) {
+export function start(callback, ms, values, repeats) {
   if (typeof callback !== 'function') throw misuse('a timer needs a function to call', callback);
   if (timers.size >= TIMERS_MAX) stop(`it had more than ${TIMERS_MAX} timers and rpcs pending`);
   // Without a least delay, timers could keep time from passing.
@@ -51,10 +74,16 @@ export function fire(id) {
   callback.apply(undefined, values);
 }
 
-export const performance = { now: () => clocks.monotonic / 1000 };
+/** @param {number} us */
+function read(us) {
+  if (++clocks.reads === READS_OF_A_WAIT) emit('clock', '', '');
+  return us / 1000;
+}
+
+export const performance = { now: () => read(clocks.monotonic) };
 
 // The interpreter's own clock cannot be negative, as that of a node which is behind can.
-const now = () => floor(clocks.wall / 1000);
+const now = () => floor(read(clocks.wall));
 export const NodeDate = new Proxy(Object.assign(Date, { now }), {
   apply: (Date) => String(new Date(now())),
   construct: (Date, values, target) => Reflect.construct(Date, values.length ? values : [now()], target),
