@@ -28,6 +28,8 @@ const FUNCTIONS: [&str; 16] = [
 ];
 /// The most calls that are looked at.
 const CALLS_MAX: usize = 30;
+/// The most tokens in the head of a function.
+const HEAD_MAX: usize = 20;
 /// The most callees in a message, and the most bytes of each.
 const NAMED_MAX: usize = 3;
 const CALLEE_MAX: usize = 50;
@@ -68,7 +70,7 @@ fn suspects(source: &Source, calls: impl Iterator<Item = Call>) -> Vec<String> {
 /// The column counts bytes, and may be one short of a name.
 fn token_at(source: &Source, line: u32, column: u32) -> Option<usize> {
     let lines = source.code.split_inclusive('\n').take(line.saturating_sub(1) as usize);
-    let at = lines.map(str::len).sum::<usize>() + column.saturating_sub(1) as usize;
+    let at = lines.map(str::len).sum::<usize>().saturating_add(column.saturating_sub(1) as usize);
     let place = source.tokens.iter().position(|token| token.at + token.text.len() > at)?;
     let is_next = source.is_name(place + 1) && source.tokens[place + 1].at == at + 1;
     Some(place + usize::from(is_next))
@@ -78,14 +80,16 @@ fn token_at(source: &Source, line: u32, column: u32) -> Option<usize> {
 fn around(source: &Source, mut place: usize) -> Vec<Call> {
     let tokens = &source.tokens;
     let mut calls = Vec::new();
+    // The names in a function are read only when it is called.
+    if let Some(keyword) =
+        (place.saturating_sub(HEAD_MAX)..=place).rfind(|it| has_in_head(source, *it, place))
+    {
+        place = keyword.saturating_sub(1);
+    }
     let first = place;
     while let Some(token) = tokens.get(place + 1).filter(|_| calls.len() < CALLS_MAX) {
         place += 1;
-        let is_key = source.text(place + 1) == ":" && ["{", ","].contains(&source.before(place));
-        let is_literal = ["true", "false", "null"].contains(&token.text)
-            || token.text.starts_with(|first: char| first.is_ascii_digit());
         match token.kind {
-            // The names in a function are read only when it is called.
             _ if ["=>", "function"].contains(&token.text) => {
                 let is_end = |it: &Token| {
                     it.parent == token.parent && (it.kind == Kind::Close || it.text == ",")
@@ -93,8 +97,7 @@ fn around(source: &Source, mut place: usize) -> Vec<Call> {
                 let Some(length) = tokens[place..].iter().position(is_end) else { break };
                 place += length - 1;
             }
-            Kind::Word if is_key || is_literal || is_before_arrow(source, place) => {}
-            Kind::Word => break,
+            Kind::Word if !calls.is_empty() && has_position(source, place) => break,
             Kind::Close => {
                 let Some(open) = token.parent else { break };
                 if open < first && is_in_function(source, open, first) {
@@ -103,18 +106,30 @@ fn around(source: &Source, mut place: usize) -> Vec<Call> {
                 calls.extend(call_at(source, open));
             }
             Kind::Sign if token.text == ";" => break,
-            Kind::Sign | Kind::Text | Kind::Open => {}
+            Kind::Word | Kind::Sign | Kind::Text | Kind::Open => {}
         }
     }
     calls
 }
 
-/// Returns true for a word in the head of an arrow function.
-fn is_before_arrow(source: &Source, place: usize) -> bool {
-    let list_end = source.tokens[place].parent.and_then(|open| source.tokens[open].end);
-    source.text(place) == "async"
-        || source.text(place + 1) == "=>"
-        || list_end.is_some_and(|end| source.text(end + 1) == "=>")
+/// Returns true for the keyword of a function that has that place before its first statement.
+fn has_in_head(source: &Source, keyword: usize, place: usize) -> bool {
+    let open = if source.text(keyword + 1) == "(" { keyword + 1 } else { keyword + 2 };
+    let end = source.tokens.get(open).and_then(|token| token.end);
+    source.text(keyword) == "function" && end.is_some_and(|end| place <= end + 1)
+}
+
+/// Returns false for the words at which the interpreter notes no position: literals, keys and parameters.
+fn has_position(source: &Source, place: usize) -> bool {
+    let (word, parent) = (source.text(place), source.tokens[place].parent);
+    let is_literal = ["true", "false", "null", "undefined", "this"].contains(&word)
+        || word.starts_with(|first: char| first.is_ascii_digit());
+    let is_key = parent.is_some_and(|open| source.text(open) == "{")
+        && ["{", ","].contains(&source.before(place));
+    let list_end = parent.and_then(|open| source.tokens[open].end);
+    let is_parameter =
+        source.text(place + 1) == "=>" || list_end.is_some_and(|end| source.text(end + 1) == "=>");
+    source.is_name(place) && !is_literal && !is_key && !is_parameter
 }
 
 /// Returns true if the token at a place is in the body of a function that ends with that open bracket.

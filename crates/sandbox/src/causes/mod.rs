@@ -68,3 +68,29 @@ fn early_end(source: &Source, line: u32, message: &str) -> Option<Slip> {
     let message = format!("the code ends after {after}, in the middle of a statement");
     Some(Slip { from_line: last.line, at: last.at, message })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const CODE: &str = "const größe = `a${{ b: '}' }.b}\n` / /[/]é/.test(\"\\\"\"); /* ‘ */
+        s?.push(async (a, b) => { f[0](a)!.x<T>(); }, function g(c: d) {
+      }) // …";
+
+    #[test]
+    fn any_remains_of_code_get_an_explanation_within_that_code() {
+        for (at, letter) in CODE.char_indices() {
+            let (head, tail) = (&CODE[..at], &CODE[at + letter.len_utf8()..]);
+            for code in [head, tail, &[head, tail].concat()] {
+                for line in 1..=code.split('\n').count() as u32 {
+                    let (line, column) = (Some(line), Some(at as u32 % 80));
+                    let fault = |message: &str| Fault { message: message.into(), line, column };
+                    let explained = fault("SyntaxError: x").explained_syntax(code);
+                    assert!(explained.line.unwrap() as usize <= code.split('\n').count(), "{code}");
+                    let explained = fault("TypeError: not a function").explained(code);
+                    assert!(explained.message.ends_with("not a function"), "{code}");
+                }
+            }
+        }
+    }
+}

@@ -8,11 +8,13 @@ const DECLARATIONS: [&str; 6] = ["interface", "enum", "type", "namespace", "decl
 const MODIFIERS: [&str; 5] = ["private", "public", "protected", "readonly", "override"];
 const OPERATORS: [&str; 3] = ["as", "satisfies", "implements"];
 const TYPES: [&str; 6] = ["string", "number", "boolean", "any", "unknown", "object"];
+/// Some checks read the whole line for each of its tokens.
+const TOKENS_MAX: usize = 500;
 
 /// Looks for a form in the line at which the interpreter has given up.
 pub fn syntax(source: &Source, line: u32) -> Option<Slip> {
     let mut has_condition = false;
-    for place in source.in_line(line) {
+    for place in source.in_line(line).take(TOKENS_MAX) {
         has_condition |= source.text(place) == "?" && source.text(place + 1) != ":";
         let form = match source.text(place) {
             ":" if !has_condition && is_annotation(source, place) => "a type after `:`".to_string(),

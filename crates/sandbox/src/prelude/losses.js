@@ -28,11 +28,11 @@ const lossOf = (what, advice) => ({ what, advice, path: '' });
  * @returns {Loss | undefined}
  */
 export function lossIn(value) {
-  const prototype = getPrototypeOf(value);
   if (typeof value.toJSON === 'function' && !(value instanceof Date)) {
-    const converted = value.toJSON();
-    if (converted !== value) return lossIn({ '': converted });
+    value = value.toJSON();
+    if (typeof value !== 'object' || value === null) return Number.isFinite(value) ? undefined : lossOfItem(value);
   }
+  const prototype = getPrototypeOf(value);
   if (prototype !== PLAIN && prototype !== ARRAY && prototype !== null && !harmless.has(prototype)) {
     const loss = lossOfKind(value);
     if (loss) return loss;
@@ -48,12 +48,12 @@ export function lossIn(value) {
     const loss = lossOfItem(item);
     if (loss) {
       const key = keys(value)[place];
-      return { ...loss, path: (isArray(value) ? `[${key}]` : key && `.${key}`) + loss.path };
+      return { ...loss, path: (isArray(value) ? `[${key}]` : `.${key}`) + loss.path };
     }
   }
 }
 
-/** @param {unknown} item Neither a string nor a finite number. */
+/** @param {unknown} item No finite number. */
 function lossOfItem(item) {
   if (typeof item === 'object') return item === null ? undefined : lossIn(item);
   if (typeof item === 'number') return lossOf(`${item}`, 'it would become null');
