@@ -10,12 +10,14 @@ mod driver;
 mod children;
 mod real_time;
 mod verdict;
+mod remarks;
 mod smaller;
 mod report;
 
 pub use driver::{Tested, on_virtual_clock, replay};
 pub use plan::{Fault, Plan, Program};
 pub use real_time::in_real_time;
+pub use remarks::LastLines;
 pub use report::{Echo, Story, html};
 pub use smaller::smaller;
 pub use verdict::{Judgement, Tally};

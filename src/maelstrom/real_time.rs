@@ -141,9 +141,7 @@ impl RealTime<'_> {
         for order in self.orders.try_iter() {
             match order {
                 Order::Start(node) => {
-                    let mut command = Command::new(self.binary);
-                    command.args(self.arguments);
-                    let child = self.nursery.spawn(command, node, &self.chunks.0)?;
+                    let child = self.start(node)?;
                     let streams = Streams::default();
                     self.nodes[node] = Some(Node { child, streams, is_paused: false, exit: None });
                 }
@@ -157,6 +155,23 @@ impl RealTime<'_> {
         Ok(())
     }
 
+    /// Like Java, and so Maelstrom, it leaves a script without a `#!` line to the shell.
+    fn start(&self, node: usize) -> io::Result<Child> {
+        let spawn = |mut command: Command| {
+            command.args(self.arguments);
+            self.nursery.spawn(command, node, &self.chunks.0)
+        };
+        match spawn(Command::new(self.binary)) {
+            #[cfg(unix)]
+            Err(error) if is_bare_script(self.binary, &error) => {
+                let mut shell = Command::new("/bin/sh");
+                shell.arg(self.binary);
+                spawn(shell)
+            }
+            started => started,
+        }
+    }
+
     fn cannot_start(&self, error: &io::Error) -> String {
         let hint = match error.kind() {
             io::ErrorKind::PermissionDenied => {
@@ -165,10 +180,17 @@ impl RealTime<'_> {
             io::ErrorKind::NotFound => {
                 "check the interpreter in its `#!` line, and that line's ending"
             }
-            _ => "it must be compiled for this machine, or begin with a `#!` line",
+            _ => "it must be a script, or compiled for this machine",
         };
         format!("{} cannot start: {error}; {hint}", self.binary.display())
     }
+}
+
+/// Returns true if the system knows no way to run a file, and it is a text.
+#[cfg(unix)]
+fn is_bare_script(path: &Path, error: &io::Error) -> bool {
+    rustix::io::Errno::from_io_error(error) == Some(rustix::io::Errno::NOEXEC)
+        && std::fs::read(path).is_ok_and(|bytes| !bytes.iter().take(256).any(|byte| *byte == 0))
 }
 
 impl Node {

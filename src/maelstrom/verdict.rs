@@ -5,6 +5,10 @@ use std::collections::BTreeMap;
 use super::driver::Tested;
 use crate::protocols::blocks::phrases::counted;
 use crate::sim::session::{Call, Outcome, Session};
+use interleave_user_code::is_miss;
+
+/// A `cas` finds its value one time in five. So many in a row miss it in one of 7,000 tests.
+const MISSES_MAX: usize = 40;
 
 /// The texts are sentences.
 pub enum Judgement {
@@ -83,12 +87,9 @@ impl Tested {
             Outcome::Unknown { at } => !self.is_excused(call.client, call.called_at, at),
             _ => true,
         });
-        let mut kinds = BTreeMap::<&str, Tally>::new();
-        for call in owed.clone() {
-            kinds.entry(call.op.split(' ').next().unwrap_or_default()).or_default().add(call);
-        }
-        if let Some((kind, tally)) = kinds.iter().find(|(_, it)| it.answered == 0 && it.all() > 0) {
-            return Some(format!("no `{kind}` succeeds ({})", tally.words()));
+        let mut failing = kinds_without_success(owed.clone());
+        if let Some((kind, calls)) = failing.find(|(kind, calls)| !may_be_chance(kind, calls)) {
+            return Some(format!("no `{kind}` succeeds ({})", Tally::of(calls).words()));
         }
         let tally = Tally::of(owed);
         let (answered, all) = (tally.answered, tally.all());
@@ -98,21 +99,53 @@ impl Tested {
     }
 
     fn doubt(&self, calls: &[Call]) -> Option<String> {
+        let is_last = |call: &&Call| self.settled_at.is_some_and(|at| at <= call.called_at);
+        let is_set = ["broadcast", "g-set"].contains(&self.workload().name);
+        if calls.is_empty() || is_set && calls.iter().all(|call| is_last(&call)) {
+            let why = "there is nothing to judge without requests; the report has the logs of the \
+                       nodes, and `--log-stderr` prints them";
+            return Some(why.to_string());
+        }
         if Tally::of(calls).answered == 0 {
             return Some("there is no answer to judge".to_string());
+        }
+        let mut failing = kinds_without_success(calls.iter());
+        if let Some((kind, _)) = failing.find(|(kind, calls)| may_be_chance(kind, calls)) {
+            return Some(format!(
+                "no `{kind}` succeeds, which may be chance; try a higher `--rate`"
+            ));
         }
         if self.run.full_verdicts().iter().any(|verdict| !verdict.is_promised) {
             return Some(
                 "a part of the history is too complex to judge; try a lower `--concurrency`".into(),
             );
         }
-        let last =
-            calls.iter().filter(|call| self.settled_at.is_some_and(|at| at <= call.called_at));
-        let failed = { last }.find(|call| !matches!(call.outcome, Outcome::Done { .. }))?;
+        let failed = calls
+            .iter()
+            .filter(is_last)
+            .find(|call| !matches!(call.outcome, Outcome::Done { .. }))?;
         let node = self.run.names().name(self.server_of(failed.client));
         Some(format!(
             "the last `{}` at {node} does not succeed, so it may have lost something",
             failed.op
         ))
     }
+}
+
+/// Each kind of request that has ended but never succeeded, with its calls.
+fn kinds_without_success<'a>(
+    calls: impl Iterator<Item = &'a Call>,
+) -> impl Iterator<Item = (&'a str, Vec<&'a Call>)> {
+    let mut kinds = BTreeMap::<&str, Vec<&Call>>::new();
+    for call in calls.filter(|call| call.outcome != Outcome::Open) {
+        kinds.entry(call.op.split(' ').next().unwrap_or_default()).or_default().push(call);
+    }
+    kinds.into_iter().filter(|(_, calls)| Tally::of(calls.iter().copied()).answered == 0)
+}
+
+/// Returns true if a right store might have refused these calls, because they missed its keys or values.
+fn may_be_chance(kind: &str, calls: &[&Call]) -> bool {
+    let missed =
+        |call: &&&Call| matches!(call.outcome, Outcome::Refused { why, .. } if is_miss(why));
+    ["get", "cas"].contains(&kind) && (1..MISSES_MAX).contains(&calls.iter().filter(missed).count())
 }

@@ -27,7 +27,8 @@ impl ModuleFile {
         let (name, keys) = (workload.name, if has_keys { " keys=numbers" } else { "" });
         let mut text = format!(
             "interleave 1\ntitle \"{name} with {file}\"\nprogram {file} {hash}\n\
-             {id} nodes=4 clients=3 services=on settle=10s available=none{keys}\nclients timeout=5s\n"
+             {id} nodes=4 clients=3 services=on settle=10s available=none inputs=maelstrom{keys}\n\
+             clients timeout=5s\n"
         );
         let (params, rng) = (parse_full(&text).ok()?.scenario.setup.params, &mut Rng::new(0));
         for number in 1..=REQUESTS {
@@ -55,4 +56,20 @@ impl ModuleFile {
 pub fn waiting(error: &OpenError) -> Option<FullScenario> {
     let text = Some(&*error.text).filter(|_| error.title == NEEDS_MODULE)?;
     parse_full(text).ok().or_else(|| Some(link::open_full(text).ok()?.0))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_short_run_of_a_store_writes_and_reads() {
+        let module = ModuleFile { file: "a.wasm".into(), hash: format!("sha256:{:064}", 0) };
+        let entry = parse_full("interleave 1\nown_kv\n| 1;").unwrap().scenario.entry;
+        let text = module.run_of(entry).unwrap();
+        assert!(
+            text.split_once(" put 0 ").is_some_and(|(_, rest)| rest.contains(" get 0")),
+            "{text}"
+        );
+    }
 }

@@ -1,10 +1,12 @@
 //! The body of a message, and Maelstrom's error codes.
 
+use std::cell::LazyCell;
 use std::fmt;
 
 use serde::de::{Deserializer, MapAccess, Visitor};
 use serde_json::Value as Json;
 
+use super::exact::{Exact, raw_fields};
 use interleave_model::view::writing::is_hidden;
 
 pub const NOT_SUPPORTED: i64 = 10;
@@ -14,40 +16,62 @@ pub const FAILED_PRECONDITION: i64 = 22;
 pub const CONFLICT: i64 = 30;
 
 /// The fields that say what a body is, and not what it carries.
-const HEAD: [&str; 3] = ["type", "msg_id", "in_reply_to"];
+pub const HEAD: [&str; 3] = ["type", "msg_id", "in_reply_to"];
 /// The most characters of a message on the stage, and of a value in an error.
 const WORDS_MAX: usize = 26;
 const NO_TYPE: &str = "it sent a message without a `type`";
 const NULL_HINT: &str = "; in JSON, null also stands for NaN and undefined";
 
-/// The fields of a JSON object, in the order in which the code wrote them.
-pub struct Body(Vec<(String, Json)>);
+/// A JSON object.
+#[derive(Default)]
+pub struct Body {
+    /// In the order in which the code wrote them.
+    fields: Vec<(String, Json)>,
+    json: Box<str>,
+}
 
 impl Body {
     /// Parses what the code has sent. The error says why it is no body.
     pub fn checked(json: &str) -> Result<Body, &'static str> {
-        let has_type = |body: &Body| body.get("type").is_some_and(Json::is_string);
-        Some(Body::of_any_type(json)?).filter(has_type).ok_or(NO_TYPE)
+        let body = match serde_json::Deserializer::from_str(json).deserialize_map(Fields) {
+            Ok(fields) => Body { fields, json: json.into() },
+            Err(error) if error.is_syntax() => {
+                return Err("a message is nested too deeply, or has half of a Unicode character");
+            }
+            Err(_) => return Err(NO_TYPE),
+        };
+        if body.get("type").is_some_and(Json::is_string) { Ok(body) } else { Err(NO_TYPE) }
     }
 
-    /// The same for a program, whose messages to other nodes need no `type`.
+    /// The same for a program, whose messages to other nodes need no `type`, and may hold any JSON. A value
+    /// that is too large or too deep for [`Json`] is its text there.
     pub fn of_any_type(json: &str) -> Result<Body, &'static str> {
-        match serde_json::Deserializer::from_str(json).deserialize_map(Fields) {
-            Ok(fields) => Ok(Body(fields)),
-            Err(error) if error.is_syntax() => {
-                Err("a message is nested too deeply, or has half of a Unicode character")
-            }
-            _ => Err(NO_TYPE),
-        }
+        let whole = serde_json::Deserializer::from_str(json).deserialize_map(Fields);
+        let fields = whole.or_else(|_| {
+            let value =
+                |json: &str| serde_json::from_str(json).unwrap_or_else(|_| Json::from(json));
+            raw_fields(json)
+                .map(|all| all.into_iter().map(|(name, it)| (name, value(it.get()))).collect())
+        });
+        Ok(Body { fields: fields.or(Err(NO_TYPE))?, json: json.into() })
     }
 
     /// Parses a body that has passed that check.
     pub fn parse(json: &str) -> Body {
-        Body::of_any_type(json).unwrap_or(Body(Vec::new()))
+        Body::of_any_type(json).unwrap_or_default()
     }
 
+    /// Of two fields with the same name, the last one counts, as in Maelstrom.
     pub fn get(&self, name: &str) -> Option<&Json> {
-        self.0.iter().find(|(known, _)| known == name).map(|(_, value)| value)
+        self.fields.iter().rfind(|(known, _)| known == name).map(|(_, value)| value)
+    }
+
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.fields.iter().map(|(name, _)| name.as_str())
+    }
+
+    pub fn exact(&self) -> Exact {
+        Exact::parse(&self.json)
     }
 
     pub fn kind(&self) -> &str {
@@ -92,9 +116,15 @@ impl Body {
 
     /// Each field that it carries, in words. A single value needs no name, unless it is a flag.
     pub fn contents(&self) -> Vec<String> {
-        match Vec::from_iter(self.0.iter().filter(|(name, _)| !HEAD.contains(&name.as_str())))[..] {
-            [(_, value)] if !value.is_boolean() => vec![plain(value)],
-            ref all => all.iter().map(|(name, value)| format!("{name} {}", plain(value))).collect(),
+        let exact = LazyCell::new(|| self.exact());
+        let shown = |name: &str, value: &Json| match value.is_f64() {
+            true => exact.field(name).plain(),
+            false => plain(value),
+        };
+        let carried = self.fields.iter().filter(|(name, _)| !HEAD.contains(&name.as_str()));
+        match Vec::from_iter(carried)[..] {
+            [(name, value)] if !value.is_boolean() => vec![shown(name, value)],
+            ref all => all.iter().map(|(name, it)| format!("{name} {}", shown(name, it))).collect(),
         }
     }
 }
@@ -127,6 +157,12 @@ pub fn definite(code: i64) -> Option<&'static str> {
         CONFLICT => "conflict",
         _ => return None,
     })
+}
+
+/// Returns true for the reason of a refusal that even a sound store gives: it lacks the key or the value.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn is_miss(why: &str) -> bool {
+    [MISSING_KEY, FAILED_PRECONDITION].map(definite).contains(&Some(why))
 }
 
 /// A value as JSON, but a string without its quotes.

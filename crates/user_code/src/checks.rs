@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use super::body::{definite, shortened};
 use super::invariants::{Invariants, Occasion, in_code};
 use super::node::{Report, State};
-use super::tables::{Property, SENTENCE_MAX};
+use super::tables::{Param, Property, SENTENCE_MAX};
 use super::workloads::Workload;
 use interleave_check::workloads::{Anomaly, Call, Checker};
 use interleave_entry::{Available, Terms};
@@ -21,6 +21,8 @@ use interleave_sim::verdict::Verdicts;
 
 /// The title of the picture with messages and latencies.
 pub const COST: &str = "cost";
+/// Its row with the quantiles of Maelstrom's stable latency.
+pub const STABLE_LATENCY: &str = "stable latency";
 /// The messages are counted after every so many calls. With fewer, timers would decide the count.
 pub const COUNTED_CALLS: u64 = 100;
 
@@ -38,6 +40,7 @@ pub struct Monitor<W: Workload> {
     /// For each client, its latest request that has got an indefinite error, and that error.
     errors: BTreeMap<NodeId, (u64, String)>,
     invariants: Invariants,
+    is_like_maelstrom: bool,
 }
 
 impl<W: Workload> Default for Monitor<W> {
@@ -49,6 +52,7 @@ impl<W: Workload> Default for Monitor<W> {
             messages: None,
             errors: BTreeMap::new(),
             invariants: Invariants::default(),
+            is_like_maelstrom: false,
         }
     }
 }
@@ -100,6 +104,7 @@ impl<W: Workload> Monitor<W> {
         let checker = self.checker.get_or_insert_with(|| W::checker(params));
         let (verdict, silence) = match phase {
             Phase::Sent => {
+                self.is_like_maelstrom = Param::LIKE_MAELSTROM.get(params);
                 self.messages.get_or_insert_with(|| [truth.server_messages(); 2]);
                 return checker.begin(&call);
             }
@@ -165,11 +170,13 @@ impl<W: Workload> Monitor<W> {
 
     pub fn cost(&self) -> Panel {
         let calls = self.calls;
+        let stable = self.checker.as_ref().filter(|_| self.is_like_maelstrom);
         let rows = [
             ("operations", Some(calls.to_string())),
             ("messages per operation", (calls > 0).then(|| tenths(self.sent(), calls))),
             ("latency", spread(self.latencies.iter().copied().collect())),
             ("reads lag behind", self.checker.as_ref().and_then(|it| spread(it.lags()))),
+            (STABLE_LATENCY, stable.and_then(|it| quantiles(it.stable_latencies()))),
         ];
         let rows = rows.into_iter().filter_map(|(name, value)| Some((name.to_string(), value?)));
         Panel::Table { title: COST, rows: rows.collect(), durable: true }
@@ -251,6 +258,15 @@ fn report_fault(fault: &Fault, node: NodeId, names: NodeNames, verdicts: &mut Ve
 fn tenths(sum: u64, count: u64) -> String {
     let tenths = (10 * sum).div_ceil(count);
     format!("{}.{}", tenths / 10, tenths % 10)
+}
+
+/// The five quantiles that Jepsen gives of some times.
+fn quantiles(mut times: Vec<Time>) -> Option<String> {
+    times.sort_unstable();
+    let last = times.len().checked_sub(1)?;
+    let all = [("at least", 0), ("median", 50), ("95%", 95), ("99%", 99), ("at most", 100)];
+    let ms = |percent: usize| times[last.min(times.len() * percent / 100)] / MILLISECOND;
+    Some(all.map(|(name, percent)| format!("{name} {} ms", ms(percent))).join(", "))
 }
 
 /// The median and the maximum of some times.

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use serde_json::Value as Json;
 
-use super::body::{Body, plain, shortened};
+use super::body::{Body, shortened};
+use super::exact::Exact;
 use super::node::{Life, Msg, State};
 use super::tables::INFO;
 use interleave_model::view::{
@@ -29,8 +30,12 @@ const LINE_MAX: usize = 160;
 const BODY_MAX: usize = 2_000;
 /// The most keys of a disk or of the services that are listed.
 const KEYS_MAX: usize = 50;
-/// The number of a program's latest lines of log in the inspector.
+/// The titles of the tables with a program's log, and with its [lapses](super::lapses).
+pub const LOG: &str = "standard error";
+pub const LAPSES: &str = "Maelstrom would reject";
+/// The number of a program's latest lines of log in the inspector, and once it has stopped.
 const LOG_LINES: u64 = 10;
+const LAST_LINES: u64 = 32;
 /// A table would cut a row with more characters.
 const LOG_ROW: usize = 60;
 
@@ -62,10 +67,15 @@ pub fn view(state: &State, is_program: bool) -> NodeView {
     let rows = values.iter().map(|(name, value)| row(name, &items(value).join(" "))).collect();
     let mut panels = vec![Panel::Table { title: VALUES, rows, durable: state.stores.is_some() }];
     if state.stores.is_none() && is_program {
-        let (all, first) = (state.log.len(), state.log.len().saturating_sub(LOG_LINES));
+        let most = if state.fault.is_some() { LAST_LINES } else { LOG_LINES };
+        let (all, first) = (state.log.len(), state.log.len().saturating_sub(most));
         let lines = (first + 1..).zip(state.log.range(first, all));
         let rows = lines.flat_map(|(number, text)| log_rows(number, text)).collect();
-        panels.push(Panel::Table { title: "standard error", rows, durable: true });
+        panels.push(Panel::Table { title: LOG, rows, durable: true });
+        if !state.lapses.is_empty() {
+            let rows = state.lapses.iter().map(|(kind, it)| row(kind, it)).collect();
+            panels.push(Panel::Table { title: LAPSES, rows, durable: true });
+        }
     } else if state.stores.is_none() {
         let rows = state.disk.entries().take(KEYS_MAX).map(|(key, it)| row(unquoted(key), it));
         panels.push(Panel::Table { title: "disk", rows: rows.collect(), durable: true });
@@ -109,7 +119,7 @@ pub fn message(msg: &Msg) -> MessageView {
 
 /// What the running code shows, or what the services store.
 fn values(state: &State) -> Values {
-    let entry = |(key, value)| (unquoted(key).to_string(), Shown::Text(plain(value)));
+    let entry = |(key, value)| (unquoted(key).to_string(), Shown::Text(Exact::plain(value)));
     match (&state.process, &*state.stores) {
         (Some(Life::Code(process)), _) => process.shown(),
         (Some(Life::Program(hosted)), _) => {

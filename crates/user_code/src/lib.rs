@@ -12,8 +12,12 @@ mod budget;
 mod checks;
 mod display;
 mod engine;
+mod exact;
 mod invariants;
+mod lapses;
 mod node;
+#[cfg(not(target_arch = "wasm32"))]
+mod readings;
 mod stores;
 mod tables;
 mod topology;
@@ -28,6 +32,12 @@ use interleave_model::spec::workloads::{
 };
 use interleave_sandbox as sandbox;
 use workloads::Workload;
+#[cfg(not(target_arch = "wasm32"))]
+pub use {
+    body::is_miss,
+    checks::STABLE_LATENCY,
+    readings::{lapses_of, last_lines_of, stable_latencies_of},
+};
 #[cfg(not(target_arch = "wasm32"))]
 pub use {display::READY, tables::Timer, workloads::consistency_of};
 

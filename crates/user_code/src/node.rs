@@ -34,6 +34,10 @@ pub struct State {
     pub reports: Unhashed<Vec<Report>>,
     /// What its program has written to standard error.
     pub log: Unhashed<Chunks<Rc<str>>>,
+    /// The number of messages that its program has got, in all lives.
+    pub inputs: Unhashed<u64>,
+    /// The first of each kind of [lapse](super::lapses) in the messages of its program.
+    pub lapses: Unhashed<BTreeMap<&'static str, String>>,
 }
 
 /// Something that no client sees.
@@ -59,8 +63,8 @@ pub enum Life {
 #[derive(Clone)]
 pub struct Hosted {
     pub running: Running,
-    /// The number of messages that it has got.
-    pub inputs: u64,
+    /// The number and the type of the latest request of each client.
+    pub asked: BTreeMap<String, (Option<u64>, String)>,
     /// The type of the request that it must answer before it is ready.
     pub owes: Option<&'static str>,
     /// The senders and bodies of the messages that wait for that.

@@ -26,6 +26,12 @@ interleave_sim::params! {
         /// Whether the code stops at slips that JavaScript lets pass, such as `NaN` in a message, and
         /// whether its `console.assert` counts.
         STRICT: Flag = "strict" { default: true },
+        /// With `maelstrom`, random requests, error codes, the services and the starts of the nodes are as
+        /// in Maelstrom.
+        LIKE_MAELSTROM: Choice<bool> = "inputs" {
+            "simple" => false,
+            "maelstrom" => true,
+        },
     }
 }
 

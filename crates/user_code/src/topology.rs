@@ -25,7 +25,7 @@ impl Topology {
 
     /// The neighbours of one of `count` nodes, by their indices.
     pub fn neighbours(self, node: usize, count: usize) -> impl Iterator<Item = usize> {
-        let side = (count - 1).isqrt() + 1;
+        let side = side(count);
         (0..count).filter(move |&other| {
             let (low, high) = (node.min(other), node.max(other));
             match self {
@@ -37,11 +37,32 @@ impl Topology {
             }
         })
     }
+
+    /// The same in Maelstrom's order, which in a grid is: below, above, right, left.
+    pub fn in_order_of_maelstrom(self, node: usize, count: usize) -> Vec<usize> {
+        let mut all = Vec::from_iter(self.neighbours(node, count));
+        if self == Topology::Grid {
+            all.sort_by_key(|other| (other.abs_diff(node) != side(count), *other < node));
+        }
+        all
+    }
+}
+
+/// The side of the smallest square with so many places.
+fn side(count: usize) -> usize {
+    (count - 1).isqrt() + 1
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// As `grid-topology` of Maelstrom's `broadcast.clj`.
+    #[test]
+    fn maelstrom_lists_the_column_of_a_grid_before_its_row() {
+        assert_eq!(Topology::Grid.in_order_of_maelstrom(4, 9), [7, 1, 5, 3]);
+        assert_eq!(Topology::Grid.in_order_of_maelstrom(1, 5), [4, 2, 0]);
+    }
 
     #[test]
     fn five_nodes_have_these_neighbours() {

@@ -1,8 +1,10 @@
 //! `interleave test`: tests a program that was written for Maelstrom.
 
+mod idle;
 mod options;
 mod summary;
 
+use std::collections::BTreeMap;
 use std::hash::{BuildHasher, RandomState};
 use std::path::{self, Path, PathBuf};
 use std::{env, fs};
@@ -84,6 +86,7 @@ fn load(options: &Options) -> Result<(Program, Option<Vec<u8>>), String> {
     let is_module = is_module(&start) || options.bin.extension().is_some_and(|it| it == "wasm");
     let (hash, bytes) = is_module.then(|| modules::load(&options.bin)).transpose()?.unzip();
     options.warn_of_arguments();
+    options.idle.warn();
     let name = options.bin.file_name().unwrap_or_default().to_string_lossy();
     let file = program::file_word(&name);
     let hash = hash.unwrap_or(PROCESSES.to_string());
@@ -94,7 +97,7 @@ fn load(options: &Options) -> Result<(Program, Option<Vec<u8>>), String> {
 fn test(plan: &Plan, options: &Options, progress: &Progress) -> Result<(Tested, Summary), String> {
     let first_seed = options.seed.unwrap_or_else(|| RandomState::new().hash_one(0) % SEEDS);
     let binary = path::absolute(&options.bin).map_err(|error| error.to_string())?;
-    let mut done = 0;
+    let (mut done, mut warnings) = (0, BTreeMap::new());
     let (tested, mut summary) = loop {
         let seed = first_seed.wrapping_add(done);
         done += 1;
@@ -109,7 +112,9 @@ fn test(plan: &Plan, options: &Options, progress: &Progress) -> Result<(Tested, 
                 .map(|(it, lag)| (it, Some(lag)))?,
             _ => (maelstrom::on_virtual_clock(plan, seed, tell)?, None),
         };
-        let summary = Summary { tests: done, lag, ..Summary::of(&tested, options.availability) };
+        tested.add_warnings(&mut warnings);
+        let summary = Summary::of(&tested, options.availability);
+        let summary = Summary { tests: done, lag, warnings: warnings.clone(), ..summary };
         if done == options.test_count || !matches!(summary.judgement, Judgement::Passed) {
             break (tested, summary);
         }
@@ -134,7 +139,8 @@ fn replay(word: &str, program: &Program, options: &Options) -> Result<(Tested, S
         _ => return Err(format!("{word}: expected a scenario with one run of a workload")),
     };
     let tested = maelstrom::replay(program.put_into(&old))?;
-    let summary = Summary { tests: 0, ..Summary::of(&tested, options.availability) };
+    let mut summary = Summary { tests: 0, ..Summary::of(&tested, options.availability) };
+    tested.add_warnings(&mut summary.warnings);
     Ok((tested, summary))
 }
 

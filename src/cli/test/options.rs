@@ -3,10 +3,13 @@
 //! Names, meanings and defaults are those of `src/maelstrom/core.clj` in github.com/jepsen-io/maelstrom,
 //! and of `jepsen/cli.clj` in github.com/jepsen-io/jepsen.
 
+use std::fmt::Display;
+use std::fs;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 
+use super::idle::IdleOptions;
 use crate::cli::remark;
 use crate::cli::values::{self, with_nearest};
 use crate::maelstrom::{Fault, Plan, Program};
@@ -51,6 +54,9 @@ pub struct Options {
     /// As many nodes as these names
     #[arg(short, long, alias = "node", value_name = "NAMES", value_delimiter = ',')]
     nodes: Vec<String>,
+    /// As many further nodes as this file has names, one on each line
+    #[arg(long, value_name = "FILE")]
+    nodes_file: Option<PathBuf>,
     /// For how long clients make requests
     #[arg(long, value_name = "SECONDS", value_parser = seconds, default_value = "60")]
     time_limit: Time,
@@ -120,6 +126,8 @@ pub struct Options {
     /// Print the result as JSON
     #[arg(long, help_heading = "Beyond Maelstrom")]
     pub json: bool,
+    #[command(flatten)]
+    pub idle: IdleOptions,
     /// The arguments of the program
     #[arg(value_name = "ARGUMENT")]
     pub arguments: Vec<String>,
@@ -192,7 +200,16 @@ impl Options {
     }
 
     fn node_count(&self, entry: &Entry) -> Result<u32, String> {
-        let named = Some(self.nodes.len() as u64).filter(|count| *count > 0);
+        let mut names = self.nodes.len();
+        if let Some(path) = &self.nodes_file {
+            let failed = |why: &dyn Display| format!("--nodes-file {}: {why}", path.display());
+            let text = fs::read_to_string(path).map_err(|why| failed(&why))?;
+            match text.lines().filter(|line| !line.trim().is_empty()).count() {
+                0 => return Err(failed(&"it names no node")),
+                count => names += count,
+            }
+        }
+        let named = Some(names as u64).filter(|count| *count > 0);
         if named.is_some() {
             remark("only the number of `--nodes` counts; their ids begin at n0");
         }
@@ -207,7 +224,7 @@ impl Options {
         let available = if self.availability < 1.0 { "none" } else { "total" };
         let keys = if has("keys") { "keys=numbers" } else { "" };
         let mut text = format!(
-            "interleave 1\nprogram any sha256:{:064}\n{} services=on messages=100000 available={available} {keys}",
+            "interleave 1\nprogram any sha256:{:064}\n{} inputs=maelstrom services=on messages=100000 available={available} {keys}",
             0, entry.info.id
         );
         let options = [

@@ -1,15 +1,17 @@
 //! The result of `interleave test` in a few lines, or as JSON.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
 use crate::cli::Out;
 use crate::fuzz::user_code::cost_of;
-use crate::maelstrom::{Fault, Judgement, Story, Tally, Tested};
+use crate::maelstrom::{Fault, Judgement, LastLines, Story, Tally, Tested};
 use crate::protocols::blocks::phrases::counted;
 use crate::sim::session::Session;
 use crate::types::{MILLISECOND, SECOND, Time};
+use interleave_user_code::{STABLE_LATENCY, stable_latencies_of};
 
 /// Processes that get their messages later than this have met another network than was asked for.
 const LAG_MAX: Time = 250 * MILLISECOND;
@@ -25,6 +27,9 @@ pub struct Summary {
     pub shrunk: Option<(u32, usize)>,
     /// Sentences that help to understand a failure.
     pub hints: Vec<String>,
+    /// A sentence for each kind of thing that Maelstrom would not let pass, in any of the tests.
+    pub warnings: BTreeMap<String, String>,
+    pub last_lines: Option<LastLines>,
 }
 
 /// Of the last test, before any shrinking.
@@ -58,11 +63,21 @@ impl Summary {
             digest: run.digest(),
         };
         let judgement = tested.judge(availability);
-        Summary { judgement, tests: 1, lag: None, figures, shrunk: None, hints: Vec::new() }
+        Summary {
+            judgement,
+            tests: 1,
+            lag: None,
+            figures,
+            shrunk: None,
+            hints: Vec::new(),
+            warnings: BTreeMap::new(),
+            last_lines: tested.last_lines(),
+        }
     }
 
     pub fn shrink_to(&mut self, small: &Tested) {
         self.judgement = small.judge(0.0);
+        self.last_lines = small.last_lines();
         self.shrunk = Some((small.nodes(), small.scenario.setup.script.len()));
     }
 
@@ -112,10 +127,13 @@ impl Summary {
         if self.reason().is_some() && self.figures.broken.is_none() && self.lag.is_none() {
             lines.push("With `--availability total`, a request that fails is shrunk too.".into());
         }
+        let (stable, others): (Vec<_>, Vec<_>) =
+            cost.iter().skip(1).partition(|(name, _)| name == STABLE_LATENCY);
         if self.reason().is_none() {
-            let figures = cost.iter().skip(1).map(|(name, value)| format!("{name}: {value}"));
-            lines.push(crate::spec::title(&Vec::from_iter(figures).join("; ")) + ".");
+            lines.extend(sentence(&others));
         }
+        lines.extend(sentence(&stable));
+        lines.extend(self.warnings.values().map(|it| format!("Warning: {it}")));
         if let Some(lag) = self.lag.filter(|lag| *lag > LAG_MAX) {
             let lag = lag / MILLISECOND;
             lines.push(format!(
@@ -139,6 +157,8 @@ impl Summary {
             files.and_then(|(_, run)| run).map(|it| it.each_ref().map(|it| it.to_string_lossy()));
         let Figures { title, seed, length, requests, cost, broken, digest, .. } = &self.figures;
         if json {
+            let quantiles = ["0", "0.5", "0.95", "0.99", "1"].into_iter();
+            let stable = stable_latencies_of(cost).map(|all| Value::from_iter(quantiles.zip(all)));
             return out.json(&json!({
                 "verdict": self.word().to_lowercase(),
                 "because": self.reason(),
@@ -152,6 +172,9 @@ impl Summary {
                 "refused": requests.refused,
                 "unknown": requests.unknown,
                 "cost": Value::from_iter(cost.clone()),
+                "stable_latencies_ms": stable,
+                "warnings": Vec::from_iter(self.warnings.values()),
+                "last_lines": self.last_lines.as_ref().map(|last| &last.lines),
                 "actions": self.shrunk.map_or(self.figures.actions, |(_, actions)| actions),
                 "report": report,
                 "scenario": run.as_ref().map(|[scenario, _]| scenario),
@@ -160,6 +183,10 @@ impl Summary {
         }
         out.line(format!("{}: {title}", self.word()));
         self.lines().iter().for_each(|line| out.line(format!("  {line}")));
+        if let Some(last) = &self.last_lines {
+            out.line(last.heading());
+            last.lines.iter().for_each(|line| out.line(format!("  {line}")));
+        }
         report.iter().for_each(|report| out.line(format!("Report: {report}")));
         if let Some([scenario, module]) = run {
             out.line(format!("To watch it, drop {scenario} and {module} into the laboratory."));
@@ -174,6 +201,12 @@ impl Summary {
             Judgement::Failed(why) | Judgement::Undecided(why) => Some(why),
         }
     }
+}
+
+/// Some figures with their names, if there are any.
+fn sentence(figures: &[&(String, String)]) -> Option<String> {
+    let all = Vec::from_iter(figures.iter().map(|(name, value)| format!("{name}: {value}")));
+    (!all.is_empty()).then(|| crate::spec::title(&all.join("; ")) + ".")
 }
 
 fn faults(kind: Fault, count: usize) -> String {

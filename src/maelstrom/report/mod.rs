@@ -51,6 +51,10 @@ pub fn html(tested: &Tested, story: Story, verdict: &str, lines: &[String]) -> S
                 header class=(verdict.to_lowercase()) {
                     h1 { (title) }
                     @for line in lines { p { (with_code(line)) } }
+                    @if let Some(last) = tested.last_lines() {
+                        p { (last.heading()) }
+                        pre.rows tabindex="0" { (last.lines.join("\n")) }
+                    }
                 }
                 nav { a href="#diagram" { "Diagram" } a href="#history" { "History" } a href="#logs" { "Logs" } }
                 main { (report.diagram()) (report.history()) (report.logs()) }

@@ -2,6 +2,7 @@
 
 #![cfg(unix)]
 
+mod fidelity;
 mod misbehaviour;
 mod modules;
 mod nodes;

@@ -7,7 +7,7 @@ use super::{Desk, passes, says};
 
 /// A workload, the flags that its bug needs, and the property and the words of its failure.
 const CASES: [[&str; 4]; 10] = [
-    ["echo", "", "", "hello"],
+    ["echo", "", "", "Please echo"],
     [
         "unique-ids",
         "--nemesis crash --nemesis-interval 1 --time-limit 6",

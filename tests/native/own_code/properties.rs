@@ -87,3 +87,15 @@ fn operations_without_an_answer_count_in_the_cost() {
     let cost = run.picture()[0].text().join("\n");
     assert!(cost.contains("1.0"), "{cost}");
 }
+
+#[test]
+fn a_text_is_no_number_and_code_can_have_the_errors_of_maelstrom() {
+    let code = "node.on('write', (req) => node.reply(req, req.body.value === 4
+            ? { type: 'write_ok' } : { type: 'error', code: 22 }));
+        node.on('read', (req) => node.reply(req, { type: 'read_ok', value: '4' }));";
+    assert_eq!(violations("own_kv inputs=maelstrom; at 3s c1 put x 5", code), "");
+    let read = |head| violations(&format!("{head}; at 3s c1 put x 4; at 4s c1 get x"), code);
+    assert_eq!(read("own_kv strict=off"), "");
+    let found = read("own_kv");
+    assert!(found.starts_with(r#"c1 reads x = the text "4""#), "{found}");
+}

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use super::shared_map::SharedMap;
 use super::{Anomaly, Call, Checker};
 use crate::history::{History, Outcome};
-use crate::linearizability::{Limits, Verdict, linearizability};
+use crate::linearizability::{Conflict, Limits, Verdict, linearizability};
 use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Service};
 
 /// Each answer starts a new search, so both the history of a key and the search must be short.
@@ -22,6 +22,31 @@ pub struct KeyValueChecker {
     last: BTreeMap<String, usize>,
     /// Orders beginnings and answers, of which several may share a microsecond.
     position: u64,
+    judges_refusals: bool,
+}
+
+impl KeyValueChecker {
+    /// Also searches after the refusal of an update, which may have been all that explained an answer.
+    /// Otherwise that shows only with the key's next answer.
+    pub fn judging_refusals() -> KeyValueChecker {
+        KeyValueChecker { judges_refusals: true, ..KeyValueChecker::default() }
+    }
+
+    /// Searches for an order of the calls on a key. `finding` words a conflict, which ends the judging.
+    fn search(
+        &mut self,
+        key: Rc<str>,
+        finding: impl FnOnce(&History<KeyValue>, &Conflict) -> String,
+    ) -> Result<(), Anomaly> {
+        let Some(history) = self.keys[key.clone()].as_deref() else { return Ok(()) };
+        let anomaly = match linearizability(history, &LIMITS) {
+            Verdict::Linearizable(_) => return Ok(()),
+            Verdict::Undecided(_) => Anomaly::Undecided(TOO_LONG),
+            Verdict::NotLinearizable(conflict) => Anomaly::Wrong(finding(history, &conflict)),
+        };
+        self.keys.insert(key, None);
+        Err(anomaly)
+    }
 }
 
 impl Checker for KeyValueChecker {
@@ -42,7 +67,22 @@ impl Checker for KeyValueChecker {
         if let Some(history) = self.keys[key(call)].as_mut().map(Rc::make_mut) {
             history.close(self.last[call.client], Outcome::Refused);
         }
-        Ok(())
+        if !self.judges_refusals || matches!(call.op, KeyValueOp::Get(_)) {
+            return Ok(());
+        }
+        let Call { client, server, op, .. } = *call;
+        self.search(key(call), |history, conflict| {
+            let wrong = &history.calls()[conflict.wrong];
+            let told = match &wrong.outcome {
+                Outcome::Done { out, .. } => told(&wrong.op, out),
+                _ => None,
+            };
+            let told = told.unwrap_or_else(|| "gets its answer".to_string());
+            let (op, other) = (KeyValue::print_op(op), &wrong.client);
+            format!(
+                "{server} refuses {client}'s {op}, but nothing else explains that {other} {told}"
+            )
+        })
     }
 
     fn answer(&mut self, call: &Call<'_, KeyValueOp>, out: &KeyValueOut) -> Result<(), Anomaly> {
@@ -54,27 +94,28 @@ impl Checker for KeyValueChecker {
         history.close(place, Outcome::Done { out: out.clone(), at: self.position });
 
         let Call { client, server, op, .. } = *call;
-        let what = match (op, out) {
-            (KeyValueOp::Put(..), KeyValueOut::Ok) => return Ok(()),
-            (KeyValueOp::Get(key), KeyValueOut::Value(Some(it))) => format!("reads {key} = {it}"),
-            (KeyValueOp::Get(key), KeyValueOut::Value(None)) => format!("finds no {key}"),
-            (KeyValueOp::Cas(key, old, _), KeyValueOut::Ok) => format!("replaces {key} = {old}"),
-            (KeyValueOp::Cas(key, old, _), KeyValueOut::Mismatch) => {
-                format!("hears that {key} is not {old}")
-            }
-            _ => return Err(Anomaly::Misfit),
-        };
-        let anomaly = match linearizability(history, &LIMITS) {
-            Verdict::Linearizable(_) => return Ok(()),
-            Verdict::Undecided(_) => Anomaly::Undecided(TOO_LONG),
-            Verdict::NotLinearizable(conflict) => {
-                let why = contradiction(history, &conflict.answers, place);
-                Anomaly::Wrong(format!("{client} {what} at {server}, {why}"))
-            }
-        };
-        self.keys.insert(key(call), None);
-        Err(anomaly)
+        if let (KeyValueOp::Put(..), KeyValueOut::Ok) = (op, out) {
+            return Ok(());
+        }
+        let what = told(op, out).ok_or(Anomaly::Misfit)?;
+        self.search(key(call), |history, conflict| {
+            let why = contradiction(history, &conflict.answers, place);
+            format!("{client} {what} at {server}, {why}")
+        })
     }
+}
+
+/// What an answer tells its client about the value, if anything.
+fn told(op: &KeyValueOp, out: &KeyValueOut) -> Option<String> {
+    Some(match (op, out) {
+        (KeyValueOp::Get(key), KeyValueOut::Value(Some(it))) => format!("reads {key} = {it}"),
+        (KeyValueOp::Get(key), KeyValueOut::Value(None)) => format!("finds no {key}"),
+        (KeyValueOp::Cas(key, old, _), KeyValueOut::Ok) => format!("replaces {key} = {old}"),
+        (KeyValueOp::Cas(key, old, _), KeyValueOut::Mismatch) => {
+            format!("hears that {key} is not {old}")
+        }
+        _ => return None,
+    })
 }
 
 fn key(call: &Call<'_, KeyValueOp>) -> Rc<str> {

@@ -43,6 +43,12 @@ pub trait Checker: Clone + 'static {
     fn lags(&self) -> Vec<Time> {
         Vec::new()
     }
+
+    /// The same as Jepsen's `set-full` has it: from when a client first knew of the update, and only for
+    /// the updates that the latest read has.
+    fn stable_latencies(&self) -> Vec<Time> {
+        Vec::new()
+    }
 }
 
 /// A call at its beginning or at its end.

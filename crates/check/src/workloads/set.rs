@@ -12,6 +12,8 @@ pub struct SetChecker {
     numbers: SharedMap<i64, Number>,
     /// What findings call an update, as a noun and as a participle.
     words: [&'static str; 2],
+    /// The latest beginning of a read that has its answer.
+    read_at: Time,
 }
 
 /// What clients know about one number.
@@ -60,21 +62,29 @@ impl Checker for SetChecker {
         let known = self.numbers.iter().filter(|(_, number)| number.known.is_some());
         known.map(|(_, number)| number.missed_at - number.sent_at).collect()
     }
+
+    fn stable_latencies(&self) -> Vec<Time> {
+        let stable = self.numbers.iter().filter(|(_, number)| number.missed_at < self.read_at);
+        stable
+            .filter_map(|(_, it)| Some(it.missed_at.saturating_sub(it.known.as_ref()?.0)))
+            .collect()
+    }
 }
 
 impl SetChecker {
     pub fn of_broadcasts() -> SetChecker {
-        SetChecker { numbers: SharedMap::default(), words: ["broadcast"; 2] }
+        SetChecker { numbers: SharedMap::default(), words: ["broadcast"; 2], read_at: 0 }
     }
 
     pub fn of_additions() -> SetChecker {
-        SetChecker { numbers: SharedMap::default(), words: ["addition", "added"] }
+        SetChecker { numbers: SharedMap::default(), words: ["addition", "added"], read_at: 0 }
     }
 
     /// Walks along the values and the known numbers at once; both are in rising order.
     fn read(&mut self, call: &Call<'_, GrowOp>, mut values: &[i64]) -> Result<(), Anomaly> {
         let (Call { client, server, .. }, [addition, added]) = (call, self.words);
         let wrong = |value, why: &str| Err(Anomaly::Wrong(format!("{server} lists {value}{why}")));
+        self.read_at = self.read_at.max(call.called_at);
         let (before, mut lost) = (self.numbers.clone(), None);
         for (value, number) in before.iter() {
             match values {

@@ -209,3 +209,32 @@ fn transactions() {
         c1 txn w:1:7; c2 txn w:1:7 -> w:1:7 => undecided";
     check::<RwRegister>(TransactionChecker::new(ReadUncommitted, true), out, never);
 }
+
+#[test]
+fn a_refusal_can_take_away_what_explained_a_read() {
+    let out =
+        |it: &str| if it == "ok" { KeyValueOut::Ok } else { KeyValueOut::Value(Some(it.into())) };
+    let table = "
+        c1 put x 1; c2 get x -> 1; c1 -> refused => n1 refuses c1's put x 1, but nothing else explains that c2 reads x = 1
+        c3 put x 1 -> ok; c1 put x 1; c2 get x -> 1; c1 -> refused => right";
+    check::<KeyValue>(KeyValueChecker::judging_refusals(), out, table);
+}
+
+/// As `set-full-element-results` of Jepsen's `checker.clj`.
+#[test]
+fn stable_latency_runs_from_the_first_knowledge_to_the_last_read_without() {
+    let mut checker = SetChecker::of_broadcasts();
+    let mut call = |op, called_at, now, out: Option<&[i64]>| {
+        let call = Call { client: "c1", server: "n1", op: &op, called_at, now, settled: None };
+        checker.begin(&Call { now: called_at, ..call });
+        checker.answer(&call, &out.map(Rc::from)).unwrap();
+    };
+    call(GrowOp::Add(0), 10, 20, None);
+    call(GrowOp::Add(1), 30, 90, None);
+    call(GrowOp::Add(2), 30, 40, None);
+    call(GrowOp::Read, 70, 95, Some(&[2]));
+    call(GrowOp::Read, 100, 105, Some(&[0, 1]));
+    // The 1 was missed only before its acknowledgement, and the 2 is not stable yet.
+    assert_eq!(checker.stable_latencies(), [50, 0]);
+    assert_eq!(checker.lags(), [60, 40, 70]);
+}

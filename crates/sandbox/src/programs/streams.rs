@@ -121,7 +121,7 @@ impl LastWords {
         if self.is_panic && self.text.ends_with(':') && line == self.line + 1 {
             let place = self.text.split_once(" panicked at ").map_or(&*self.text, |it| it.1);
             self.text = format!("{text} ({})", place.trim_end_matches(':'));
-        } else if !self.is_panic && !text.is_empty() {
+        } else if !self.is_panic && (self.text.is_empty() || !follows_an_error(&text)) {
             *self = LastWords { line, text: text.clone(), is_panic };
         }
         text
@@ -138,9 +138,41 @@ impl Batch {
     }
 }
 
+/// Returns true for a line that runtimes print after the message of an error: mostly its stack trace.
+fn follows_an_error(line: &str) -> bool {
+    let is_indented = line.starts_with([' ', '\t']);
+    line.is_empty() || is_indented || line == "}" || line.starts_with("Node.js v")
+}
+
 fn start(text: &str, most: usize) -> String {
     match text.char_indices().nth(most) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_string(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_reason_of_an_exit_quotes_the_error_and_not_its_stack_trace() {
+        for (log, quoted) in [
+            (
+                "a.js:3\n  ^\n\nError: why\n    at f {\n  code: 1\n}\n\nNode.js v20.1.0\n",
+                "4 of its log: Error: why",
+            ),
+            (
+                "a.rb:2:in `f': why (RuntimeError)\n\tfrom a.rb:4\n",
+                "1 of its log: a.rb:2:in `f': why (RuntimeError)",
+            ),
+            ("Traceback:\n  File \"a.py\"\nKeyError: 'why'\n", "3 of its log: KeyError: 'why'"),
+            ("\n  why", "2 of its log:   why"),
+        ] {
+            let mut streams = Streams::default();
+            streams.write(Stream::Log, log.as_bytes());
+            streams.end("it exited");
+            assert_eq!(streams.take().unwrap().end, Some(format!("it exited; line {quoted}")));
+        }
     }
 }

@@ -10,7 +10,7 @@ pub use crate::budget::CROSSING;
 use crate::budget::{Expense, Limits, START, effort_of};
 use crate::node::{Life, Msg, Report, State};
 use crate::stores::Store;
-use crate::tables::{Note, Timer};
+use crate::tables::{Note, Param, Timer};
 use crate::workloads::Workload;
 use interleave_model::types::NodeId;
 use interleave_sandbox::{Boot, Clocks, Effect, Fault, Input, Observation, Process, Turn};
@@ -101,12 +101,12 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
     }
 
     /// Answers a request to one of the services.
-    pub fn serve(&mut self, store: Store, from: NodeId, request: &Body) -> Result<(), String> {
+    pub fn serve(&mut self, store: Store, from: NodeId, request: &str) -> Result<(), String> {
         let Some(stores) = &mut *self.state.stores else { return Ok(()) };
         let answer = stores.handle(store, from, request, &mut |bound| self.cx.choose(bound));
         let body: Rc<str> = answer.to_string().into();
         self.charge(Expense::Stored(body.len()))?;
-        let answer = &Body::checked(&body)?;
+        let answer = &Body::parse(&body);
         match self.cx.names().is_client(from) {
             true => self.answer_of_program(from, answer),
             false => self.send_to_server(
@@ -206,15 +206,18 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
     fn answer(&mut self, client: NodeId, body: &Body) -> Result<(), String> {
         let wanted = "the number that `node.reply` takes from the request";
         let number: u32 = body.read("in_reply_to", wanted, |it| it.as_u64()?.try_into().ok())?;
+        let params = &self.protocol.params;
         let answer = if body.kind() == "error" {
             let code = body.read("code", "a whole number", Json::as_i64)?;
-            let known = W::answer_in_error(code).map(Answer::Done);
+            let known = W::answer_in_error(params, code).map(Answer::Done);
             let Some(answer) = known.or(definite(code).map(Answer::Refused)) else {
                 self.cx.report(Note::Indefinite, || [code.to_string().into(), client.into()]);
                 self.report_indefinite(client, number, code, body);
                 return Ok(());
             };
             answer
+        } else if Param::STRICT.get(params) {
+            Answer::Done(W::exact_answer(body)?)
         } else {
             Answer::Done(W::answer(body)?)
         };

@@ -18,7 +18,7 @@ use super::workloads::Workload;
 use effects::Host;
 use interleave_entry::Terms;
 use interleave_model::spec::Consistency;
-use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
 use interleave_model::view::{Card, Cast, MessageView, NodeView};
 use interleave_sandbox::{Input, Program};
 use interleave_sim::declare::Unhashed;
@@ -27,6 +27,9 @@ use interleave_sim::load::Arrival;
 use interleave_sim::protocol::{Answer, Cx, Hosting, Protocol, Request, Servers, TimerTag};
 use interleave_sim::rng::Rng;
 use interleave_sim::session::Setup;
+
+/// Real processes never start at the same instant, and programs draw ids and seeds from that.
+const START_SPREAD: Time = 50 * MILLISECOND;
 
 /// The code and the settings.
 #[derive(Clone)]
@@ -106,14 +109,16 @@ impl<W: Workload> Protocol for UserCode<W> {
     }
 
     fn init(&self, me: NodeId) -> State {
-        State { stores: Unhashed(self.is_store(me).then(Stores::default)), ..State::default() }
+        let stores = || Stores::new(Param::LIKE_MAELSTROM.get(&self.params));
+        State { stores: Unhashed(self.is_store(me).then(stores)), ..State::default() }
     }
 
     /// The code starts in an event of its own, so that the trace has its output, and so that reading a
     /// scenario runs none of it.
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         if state.stores.is_none() {
-            cx.set_timer(Timer::Start, 0, 0);
+            let latest = if Param::LIKE_MAELSTROM.get(&self.params) { START_SPREAD } else { 0 };
+            cx.set_timer(Timer::Start, 0, latest);
         }
     }
 
@@ -146,7 +151,7 @@ impl<W: Workload> Protocol for UserCode<W> {
             &msg.store.map_or_else(|| self.id_of(from, cx.names()), |store| store.name().into());
         let store = msg.store.filter(|_| state.stores.is_some());
         Host::run(self, state, cx, |host| match store {
-            Some(store) => host.serve(store, from, &Body::parse(&msg.body)),
+            Some(store) => host.serve(store, from, &msg.body),
             None => host.handle(Input::Message { src, body: &msg.body }),
         });
     }

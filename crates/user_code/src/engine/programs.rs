@@ -1,14 +1,16 @@
 //! Speaks Maelstrom's JSON lines with a program: introduces the cluster, and checks each line it writes.
 
+use std::collections::BTreeMap;
 use std::mem;
 
-use serde::Deserialize;
 use serde_json::value::RawValue;
 use serde_json::{Value as Json, json};
 
 use super::effects::{CROSSING, Host, LOG_MAX, NAME_MAX, SETUP};
 use crate::body::{Body, definite, shortened};
 use crate::budget::Expense;
+use crate::exact::raw_fields;
+use crate::lapses::{self, Lapse};
 use crate::node::{Hosted, Life, Msg};
 use crate::stores::Store;
 use crate::tables::{Note, Timer};
@@ -21,20 +23,16 @@ use interleave_sim::protocol::{Answer, INDEFINITE};
 
 const INIT: &str = "init";
 const TOPOLOGY: &str = "topology";
-/// How long a program has for each of these two.
-const PATIENCE: Time = 10 * SECOND;
 /// This much fuel takes about as long as an ordinary event. The page has to interpret the module.
 const FUEL_PER_EFFORT: u64 = if cfg!(target_arch = "wasm32") { 4 } else { 200 };
 /// The most characters that an error quotes of a line.
 const QUOTED_MAX: usize = 120;
 
-#[derive(Deserialize)]
-#[serde(expecting = "an object")]
 struct Envelope<'a> {
     src: String,
     dest: String,
-    #[serde(borrow)]
     body: &'a RawValue,
+    lapses: Vec<Lapse>,
 }
 
 impl<W: Workload> Host<'_, '_, W> {
@@ -44,7 +42,8 @@ impl<W: Workload> Host<'_, '_, W> {
         let (node, nodes) = (self.cx.me().index(), self.protocol.terms.peers as usize);
         let running = Running::new(Launch { program, arguments, node, nodes, seed });
         let running = running.ok_or("its program is not at hand")?;
-        let hosted = Hosted { running, inputs: 0, owes: None, held: Vec::new(), answered: None };
+        let asked = BTreeMap::new();
+        let hosted = Hosted { running, asked, owes: None, held: Vec::new(), answered: None };
         self.state.process = Some(Life::Program(hosted.into()));
         self.state.lives += 1;
         let (id, ids) = (self.own_id(), self.ids());
@@ -54,6 +53,11 @@ impl<W: Workload> Host<'_, '_, W> {
     /// Passes a message on. Programs count on getting no request before they are ready, except from nodes
     /// that start with them.
     pub fn receive(&mut self, src: &str, body: &str) -> Result<(), String> {
+        if src.starts_with('c') {
+            let request = Body::parse(body);
+            let number = request.get("msg_id").and_then(Json::as_u64);
+            self.hosted().asked.insert(src.into(), (number, request.kind().into()));
+        }
         let is_early = self.hosted().owes.is_some()
             && (src.starts_with('c') || self.state.lives > 1)
             && Body::parse(body).get("in_reply_to").is_none_or(Json::is_null);
@@ -84,7 +88,8 @@ impl<W: Workload> Host<'_, '_, W> {
 
     /// The error when its patience has ended.
     pub fn silence(&mut self) -> String {
-        let (request, seconds) = (self.hosted().owes.unwrap_or(INIT), PATIENCE / SECOND);
+        let request = self.hosted().owes.unwrap_or(INIT);
+        let seconds = self.patience(request) / SECOND;
         format!(
             "it did not answer `{request}` within {seconds} s; it has to write `{request}_ok` to \
              {SETUP} as one line on standard output, and flush it"
@@ -104,7 +109,7 @@ impl<W: Workload> Host<'_, '_, W> {
                 self.report_indefinite(client, number, code, body);
             }
             let refusal = Answer::Refused(definite(code).unwrap_or(INDEFINITE));
-            W::answer_in_error(code).map_or(refusal, Answer::Done)
+            W::answer_in_error(&self.protocol.params, code).map_or(refusal, Answer::Done)
         } else {
             Answer::Done(W::answer_of_program(body)?)
         };
@@ -119,8 +124,14 @@ impl<W: Workload> Host<'_, '_, W> {
 
     fn ask(&mut self, request: &'static str, body: &Json) -> Result<(), String> {
         self.hosted().owes = Some(request);
-        self.cx.set_timer(Timer::Setup, PATIENCE, PATIENCE);
+        let patience = self.patience(request);
+        self.cx.set_timer(Timer::Setup, patience, patience);
         self.write(SETUP, &body.to_string())
+    }
+
+    /// How long a program has for `init` or `topology`. At its first start, that is as in Maelstrom.
+    fn patience(&self, request: &str) -> Time {
+        if request == TOPOLOGY && self.state.lives == 1 { 5 * SECOND } else { 10 * SECOND }
     }
 
     fn go_on_after(&mut self, answered: &str) -> Result<(), String> {
@@ -135,8 +146,10 @@ impl<W: Workload> Host<'_, '_, W> {
     }
 
     fn write(&mut self, src: &str, body: &str) -> Result<(), String> {
-        let (id, dest) = (self.hosted().inputs, self.own_id());
-        self.hosted().inputs += 1;
+        // No two messages of the network have the same id.
+        let (me, peers) = (self.cx.me().0, self.protocol.terms.peers);
+        let (id, dest) = (*self.state.inputs * u64::from(peers) + u64::from(me), self.own_id());
+        *self.state.inputs += 1;
         self.feed(&(format!(r#"{{"id":{id},"src":"{src}","dest":"{dest}","body":{body}}}"#) + "\n"))
     }
 
@@ -163,8 +176,13 @@ impl<W: Workload> Host<'_, '_, W> {
 
     fn output(&mut self, line: &str) -> Result<(), String> {
         self.charge(Expense::Message(line.len()))?;
-        let Envelope { src, dest, body: raw } = envelope(line)?;
+        let Envelope { src, dest, body: raw, lapses } = envelope(line)?;
         let body = &Body::of_any_type(raw.get())?;
+        self.note_lapses(lapses);
+        let sender = match Store::find(&src) {
+            None if src != SETUP || dest != SETUP => Some(self.find(&src, "as")?),
+            _ => None,
+        };
         if dest == SETUP {
             return self.answer_to_setup(body);
         }
@@ -176,10 +194,27 @@ impl<W: Workload> Host<'_, '_, W> {
             None => self.find(&dest, "to")?,
         };
         if names.is_client(to) {
-            return self.answer_of_program(to, body);
+            self.answer_of_program(to, body)?;
+            self.compare_with_schema(&dest, body);
+            return Ok(());
         }
-        let on_behalf_of = Some(self.find(&src, "as")?).filter(|it| *it != self.cx.me());
+        let on_behalf_of = sender.filter(|it| *it != self.cx.me());
+        let store = store.or(Store::find(&src));
         self.send_to_server(to, body, Msg { body: raw.get().into(), store, on_behalf_of })
+    }
+
+    /// What answers no request is not looked at, by Maelstrom either.
+    fn compare_with_schema(&mut self, client: &str, answer: &Body) {
+        let Some(number) = answer.get("in_reply_to").and_then(Json::as_u64) else { return };
+        let asked = self.hosted().asked.get(client).filter(|(it, _)| *it == Some(number));
+        let lapses = lapses::of_answer(W::NAME, asked.map(|(_, kind)| &**kind), answer);
+        self.note_lapses(lapses);
+    }
+
+    fn note_lapses(&mut self, lapses: Vec<Lapse>) {
+        for (kind, sentence) in lapses {
+            self.state.lapses.entry(kind).or_insert(sentence);
+        }
     }
 
     /// Further answers to an earlier request are ignored, as by any client.
@@ -188,7 +223,10 @@ impl<W: Workload> Host<'_, '_, W> {
         let msg_id = if request == INIT { 1 } else { 2 };
         let is_right = body.kind().strip_suffix("_ok") == Some(request);
         match (is_right, body.get("in_reply_to") == Some(&msg_id.into())) {
-            (true, true) => self.hosted().owes = None,
+            (true, true) => {
+                self.hosted().owes = None;
+                self.note_lapses(lapses::of_answer(W::NAME, None, body));
+            }
             (false, false) => {}
             _ => {
                 return Err(format!(
@@ -227,13 +265,17 @@ impl<W: Workload> Host<'_, '_, W> {
 
 fn envelope(line: &str) -> Result<Envelope<'_>, String> {
     const HINT: &str = "logs belong on standard error";
-    serde_json::from_str(line).map_err(|error| match error {
+    let fields = raw_fields(line).map_err(|error| match error {
         _ if line.is_empty() => format!("it wrote an empty line, and {HINT}"),
         _ if !line.trim_start().starts_with('{') => format!("it wrote no JSON message, and {HINT}"),
         _ if error.is_eof() => "its JSON does not end on the same line".to_string(),
-        _ if error.is_data() => {
-            "a message needs the texts `src` and `dest`, and a `body`".to_string()
-        }
         _ => format!("its output is not JSON from column {} on", error.column()),
-    })
+    })?;
+    let text = |name| serde_json::from_str(fields.get(name)?.get()).ok();
+    match (text("src"), text("dest"), fields.get("body")) {
+        (Some(src), Some(dest), Some(body)) => {
+            Ok(Envelope { src, dest, body, lapses: lapses::of_envelope(&fields) })
+        }
+        _ => Err("a message needs the texts `src` and `dest`, and a `body`".to_string()),
+    }
 }

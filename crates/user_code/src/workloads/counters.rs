@@ -2,12 +2,13 @@
 
 use serde_json::{Value as Json, json};
 
-use super::Workload;
+use super::{Workload, simple_operation};
 use crate::body::Body;
-use crate::tables::{INFO, properties};
+use crate::tables::{INFO, Param, properties};
 use interleave_check::workloads::CounterChecker;
 use interleave_model::spec::workloads::{GrowOp, Sum};
 use interleave_sim::info::{Info, Params};
+use interleave_sim::rng::Rng;
 
 const GROWING: Info = Info {
     id: "own_counter",
@@ -51,6 +52,18 @@ impl<const IS_SIGNED: bool> Workload for Sum<IS_SIGNED> {
             "add_ok" => Ok(None),
             "read_ok" => body.read("value", "a whole number", Json::as_i64).map(Some),
             _ => Err(body.unexpected("`add_ok` or `read_ok`")),
+        }
+    }
+
+    /// Maelstrom reads half of the time, or adds −5 to 4. For a counter that only grows, it leaves out
+    /// the negative additions.
+    fn operation(params: &Params, _: u64, rng: &mut Rng) -> GrowOp {
+        if !Param::LIKE_MAELSTROM.get(params) {
+            return simple_operation::<Self>(rng);
+        }
+        match rng.between(if IS_SIGNED { 0 } else { 5 }, 19) as i64 - 5 {
+            delta @ ..5 => GrowOp::Add(delta),
+            _ => GrowOp::Read,
         }
     }
 

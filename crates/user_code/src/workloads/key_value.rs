@@ -6,7 +6,7 @@ use serde_json::{Value as Json, json};
 
 use super::{SHARED, Workload, short};
 use crate::body::{Body, FAILED_PRECONDITION, MISSING_KEY, plain};
-use crate::tables::{INFO, params_with, properties};
+use crate::tables::{INFO, Param, params_with, properties};
 use interleave_check::workloads::KeyValueChecker;
 use interleave_entry::Terms;
 use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut};
@@ -24,6 +24,8 @@ const CALLS_PER_KEY: u64 = 100;
 /// at once may stay undecided. The keys take turns after a few calls.
 const CLIENTS_PER_KEY: u32 = 10;
 const CALLS_PER_TURN: u64 = 5;
+/// Maelstrom writes the numbers below this one, again and again.
+const MAELSTROM_VALUES: u64 = 5;
 
 impl Workload for KeyValue {
     const NAME: &'static str = "lin-kv";
@@ -51,10 +53,14 @@ impl Workload for KeyValue {
         ["write { key, value }", "write_ok"],
         ["cas { key, from, to }", "cas_ok, or error 22 if the value is not `from`"],
     ];
+    const EXCUSES: &'static [i64] = &[MISSING_KEY, FAILED_PRECONDITION];
     type Checker = KeyValueChecker;
 
-    fn checker(_: &Params) -> KeyValueChecker {
-        KeyValueChecker::default()
+    fn checker(params: &Params) -> KeyValueChecker {
+        match Param::LIKE_MAELSTROM.get(params) {
+            true => KeyValueChecker::judging_refusals(),
+            false => KeyValueChecker::default(),
+        }
     }
 
     fn request(op: &KeyValueOp) -> Option<Json> {
@@ -71,17 +77,22 @@ impl Workload for KeyValue {
     }
 
     fn answer(body: &Body) -> Result<KeyValueOut, String> {
-        let value = |it: &Json| if it.is_null() { Some(None) } else { short(&plain(it)).map(Some) };
-        let wanted = "what was written, or null if nothing was";
-        match body.kind() {
-            "write_ok" | "cas_ok" => Ok(KeyValueOut::Ok),
-            "read_ok" => body.read("value", wanted, value).map(KeyValueOut::Value),
-            _ => Err(body.unexpected("`read_ok`, `write_ok` or `cas_ok`")),
-        }
+        answer(body, plain)
     }
 
-    fn answer_in_error(code: i64) -> Option<KeyValueOut> {
+    /// A value that no word stands for is named with its type, so it equals none that was written.
+    fn exact_answer(body: &Body) -> Result<KeyValueOut, String> {
+        answer(body, |value| match plain(value) {
+            word if typed(&word) == *value => word,
+            _ if value.is_string() => format!("the text {value}"),
+            _ => format!("the JSON {value}"),
+        })
+    }
+
+    /// For Maelstrom, these codes only say that the request has no effect.
+    fn answer_in_error(params: &Params, code: i64) -> Option<KeyValueOut> {
         match code {
+            _ if Param::LIKE_MAELSTROM.get(params) => None,
             MISSING_KEY => Some(KeyValueOut::Value(None)),
             FAILED_PRECONDITION => Some(KeyValueOut::Mismatch),
             _ => None,
@@ -95,7 +106,7 @@ impl Workload for KeyValue {
         }
     }
 
-    /// No value is written twice, so that each read names its write.
+    /// With simple inputs no value is written twice, so that each read names its write.
     fn operation(params: &Params, number: u64, rng: &mut Rng) -> KeyValueOp {
         let keys = u64::from(params.clients.div_ceil(CLIENTS_PER_KEY));
         let key = match number / CALLS_PER_KEY {
@@ -105,6 +116,9 @@ impl Workload for KeyValue {
             0 => key(params, (rng.below(8) == 0).into()),
             later => key(params, later + 1),
         };
+        if Param::LIKE_MAELSTROM.get(params) {
+            return with_few_values(key, CAS.get(params), rng);
+        }
         let value = |number: u64| number.to_string().into();
         match rng.below(if CAS.get(params) { 5 } else { 4 }) {
             0 | 1 => KeyValueOp::Get(key),
@@ -123,6 +137,27 @@ impl Workload for KeyValue {
 
     fn probe(params: &Params, _: u64) -> KeyValueOp {
         KeyValueOp::Get(key(params, 0))
+    }
+}
+
+/// Reads an answer. `word` gives a value as a scenario would write it.
+fn answer(body: &Body, word: fn(&Json) -> String) -> Result<KeyValueOut, String> {
+    let value = |it: &Json| if it.is_null() { Some(None) } else { short(&word(it)).map(Some) };
+    let wanted = "what was written, or null if nothing was";
+    match body.kind() {
+        "write_ok" | "cas_ok" => Ok(KeyValueOut::Ok),
+        "read_ok" => body.read("value", wanted, value).map(KeyValueOut::Value),
+        _ => Err(body.unexpected("`read_ok`, `write_ok` or `cas_ok`")),
+    }
+}
+
+/// The mix of Jepsen's `linearizable_register.clj`: half are reads, and there are two `cas` for each write.
+fn with_few_values(key: Rc<str>, has_cas: bool, rng: &mut Rng) -> KeyValueOp {
+    let [old, new] = [(); 2].map(|()| rng.below(MAELSTROM_VALUES).to_string().into());
+    match rng.below(6) {
+        0..3 => KeyValueOp::Get(key),
+        3 | 4 if has_cas => KeyValueOp::Cas(key, old, new),
+        _ => KeyValueOp::Put(key, new),
     }
 }
 

@@ -47,13 +47,18 @@ pub trait Workload: Service {
     /// Reads an answer that is no `error`.
     fn answer(body: &Body) -> Result<Self::Out, String>;
 
-    /// The same for a program that was written for Maelstrom, which lets more pass.
-    fn answer_of_program(body: &Body) -> Result<Self::Out, String> {
+    /// The same, but each value keeps its type and all its digits. It applies unless `strict` is off.
+    fn exact_answer(body: &Body) -> Result<Self::Out, String> {
         Self::answer(body)
     }
 
+    /// The same for a program that was written for Maelstrom, which lets more pass.
+    fn answer_of_program(body: &Body) -> Result<Self::Out, String> {
+        Self::exact_answer(body)
+    }
+
     /// The answer that an error code stands for, if it tells something about the state.
-    fn answer_in_error(_code: i64) -> Option<Self::Out> {
+    fn answer_in_error(_params: &Params, _code: i64) -> Option<Self::Out> {
         None
     }
 
@@ -74,7 +79,7 @@ pub trait Workload: Service {
 
     /// A random operation, given its number in the run.
     fn operation(_params: &Params, _number: u64, rng: &mut Rng) -> Self::Op {
-        Self::generate(&mut |bound| rng.below(bound.into()) as u32)
+        simple_operation::<Self>(rng)
     }
 
     fn probe(params: &Params, calls: u64) -> Self::Op;
@@ -90,6 +95,11 @@ pub trait Workload: Service {
     fn terms(params: &Params) -> Terms {
         crate::tables::terms(params)
     }
+}
+
+/// A random operation as the service's specification draws it.
+fn simple_operation<S: Service>(rng: &mut Rng) -> S::Op {
+    S::generate(&mut |bound| rng.below(bound.into()) as u32)
 }
 
 /// Returns a text of an answer, unless it is too long to keep or unsafe to show.

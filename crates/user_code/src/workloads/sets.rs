@@ -6,7 +6,7 @@ use serde_json::{Value as Json, json};
 
 use super::{SHARED, Workload, list};
 use crate::body::Body;
-use crate::tables::{INFO, params_with, properties};
+use crate::tables::{INFO, Param, params_with, properties};
 use crate::topology::Topology;
 use interleave_check::workloads::SetChecker;
 use interleave_model::spec::workloads::{Broadcast, GrowOp, GrowSet};
@@ -61,12 +61,20 @@ impl Workload for Broadcast {
     }
 
     fn introduction(params: &Params, ids: &[String]) -> Option<Json> {
-        let of = |node| TOPOLOGY.get(params).neighbours(node, ids.len()).map(|it| ids[it].as_str());
-        let all = ids.iter().enumerate().map(|(node, id)| (id, Json::from_iter(of(node))));
+        let (shape, count) = (TOPOLOGY.get(params), ids.len());
+        let of = |node| match Param::LIKE_MAELSTROM.get(params) {
+            true => shape.in_order_of_maelstrom(node, count),
+            false => shape.neighbours(node, count).collect(),
+        };
+        let named = |node| Json::from_iter(of(node).into_iter().map(|it| ids[it].as_str()));
+        let all = ids.iter().enumerate().map(|(node, id)| (id, named(node)));
         Some(json!({ "type": "topology", "msg_id": 2, "topology": Json::from_iter(all) }))
     }
 
-    fn operation(_: &Params, number: u64, rng: &mut Rng) -> GrowOp {
+    fn operation(params: &Params, number: u64, rng: &mut Rng) -> GrowOp {
+        if Param::LIKE_MAELSTROM.get(params) {
+            return counting_from_zero(number.saturating_sub(1));
+        }
         if rng.below(2) == 0 { GrowOp::Read } else { GrowOp::Add(number as i64) }
     }
 
@@ -126,6 +134,19 @@ impl Workload for GrowSet {
     fn last_requests(_: &Params, _: u64) -> Vec<GrowOp> {
         vec![GrowOp::Read]
     }
+}
+
+/// Returns the operation after so many others. Maelstrom adds 0, 1, 2 and so on, at random among as many
+/// reads. An operation knows only its place, so each 64 of them follow a pattern with 32 additions.
+fn counting_from_zero(earlier: u64) -> GrowOp {
+    let (block, place) = (earlier / 64, earlier % 64);
+    let half = Rng::new(block).next_u64() as u32 | 1;
+    let additions = u64::from(!half) << 32 | u64::from(half);
+    if additions >> place & 1 == 0 {
+        return GrowOp::Read;
+    }
+    let before = additions & ((1 << place) - 1);
+    GrowOp::Add(32 * block as i64 + i64::from(before.count_ones()))
 }
 
 /// Reads an answer, given the type that acknowledges an addition, and the field of a read.

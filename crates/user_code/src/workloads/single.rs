@@ -4,12 +4,14 @@ use std::rc::Rc;
 
 use serde_json::{Value as Json, json};
 
-use super::{Workload, short};
+use super::{Workload, short, simple_operation};
 use crate::body::Body;
-use crate::tables::{INFO, properties};
+use crate::tables::{INFO, Param, properties};
 use interleave_check::workloads::{EchoChecker, UniqueIdsChecker};
 use interleave_model::spec::workloads::{Echo, UniqueIds};
+use interleave_model::view::writing::is_hidden;
 use interleave_sim::info::{Info, Params};
+use interleave_sim::rng::Rng;
 
 impl Workload for Echo {
     const NAME: &'static str = "echo";
@@ -36,6 +38,13 @@ impl Workload for Echo {
         match body.kind() {
             "echo_ok" => body.read("echo", "the text of the request", |it| short(it.as_str()?)),
             _ => Err(body.unexpected("`echo_ok`")),
+        }
+    }
+
+    fn operation(params: &Params, _: u64, rng: &mut Rng) -> Rc<str> {
+        match Param::LIKE_MAELSTROM.get(params) {
+            true => format!("Please echo {}", rng.below(128)).into(),
+            false => simple_operation::<Echo>(rng),
         }
     }
 
@@ -72,5 +81,26 @@ impl Workload for UniqueIds {
         }
     }
 
+    fn exact_answer(body: &Body) -> Result<Rc<str>, String> {
+        match body.kind() {
+            "generate_ok" => body.read("id", "any value", |_| {
+                Some(safe_to_show(&body.exact().field("id").to_string()).into())
+            }),
+            _ => Err(body.unexpected("`generate_ok`")),
+        }
+    }
+
     fn probe(_: &Params, _: u64) {}
+}
+
+/// Returns the same JSON with escapes for the characters that would disturb a display.
+fn safe_to_show(json: &str) -> String {
+    let mut safe = String::new();
+    for letter in json.chars() {
+        match is_hidden(letter) {
+            true => safe += &format!("\\u{:04x}", u32::from(letter)),
+            false => safe.push(letter),
+        }
+    }
+    safe
 }

@@ -132,3 +132,85 @@ fn models_have_the_names_of_elle() {
     assert_eq!(consistency_of("PL-2.99"), Ok("repeatable_read"));
     assert!(consistency_of("cursor-stability").unwrap_err().contains("`cursor-stability` is not"));
 }
+
+const MAELSTROM: (&str, ParamValue) = ("inputs", ParamValue::Choice("maelstrom"));
+
+/// The words of so many random operations with Maelstrom's inputs.
+fn drawn<W: Workload>(count: u64) -> Vec<String> {
+    let (params, mut rng) = (params::<W>(&[MAELSTROM]), Rng::new(1));
+    let draw = |number| {
+        let op = W::operation(&params, number, &mut rng);
+        let text = W::print_op(&op);
+        assert_eq!(W::parse(&Vec::from_iter(text.split(' '))), Ok(op));
+        text
+    };
+    (1..=count).map(draw).collect()
+}
+
+/// The share of the operations with some beginning, in sixths, and the last words that they have.
+fn mix(ops: &[String], start: &str) -> (usize, Vec<i64>) {
+    let all = Vec::from_iter(ops.iter().filter(|op| op.starts_with(start)));
+    let last = BTreeSet::from_iter(all.iter().filter_map(|op| op.rsplit(' ').next()?.parse().ok()));
+    ((12 * all.len() / ops.len()).div_ceil(2), Vec::from_iter(last))
+}
+
+/// As the generators in Maelstrom's `workload` folder, and that of Jepsen's `linearizable_register.clj`.
+#[test]
+fn random_operations_can_be_those_of_maelstrom() {
+    let additions = drawn::<GrowSet>(640).into_iter().filter(|op| op != "read");
+    assert!(additions.eq((0..320).map(|number| format!("add {number}"))));
+    assert_eq!(mix(&drawn::<Broadcast>(8), "broadcast").1[..2], [0, 1]);
+    assert_eq!(mix(&drawn::<PnCounter>(3_000), "add"), (3, Vec::from_iter(-5..=4)));
+    assert_eq!(mix(&drawn::<Counter>(3_000), "add"), (2, Vec::from_iter(0..=4)));
+    assert_eq!(mix(&drawn::<Echo>(3_000), "echo Please echo "), (6, Vec::from_iter(0..128)));
+    let store = drawn::<KeyValue>(3_000);
+    assert_eq!(mix(&store, "put"), (1, Vec::from_iter(0..=4)));
+    assert_eq!(mix(&store, "cas"), (2, Vec::from_iter(0..=4)));
+}
+
+#[test]
+fn an_exact_answer_tells_a_number_from_its_text() {
+    let read = |value: &str| {
+        let body = Body::parse(&format!(r#"{{"type": "read_ok", "value": {value}}}"#));
+        [KeyValue::answer(&body), KeyValue::exact_answer(&body)]
+            .map(|out| KeyValue::print_out(&out.unwrap()))
+    };
+    assert_eq!(read("4"), ["4", "4"]);
+    assert_eq!(read(r#""four""#), ["four", "four"]);
+    assert_eq!(read(r#""4""#), ["4", r#"the text "4""#]);
+    assert_eq!(read("4.0"), ["4.0", "the JSON 4.0"]);
+}
+
+/// Ten clients for each key, at a store that refuses what misses. A third of them are cut off for half of
+/// the time, and their calls take effect or not.
+#[test]
+fn a_right_store_is_decided_although_its_values_repeat() {
+    use interleave_model::spec::KeyValueOut::{Mismatch, Value};
+    for clients in [10, 60] {
+        let settings = [MAELSTROM, ("keys", ParamValue::Choice("numbers"))];
+        let (params, mut rng) = (Params { clients, ..params::<KeyValue>(&settings) }, Rng::new(1));
+        let (mut checker, mut store) = (KeyValue::checker(&params), KeyValue::default());
+        let (mut open, mut begun) = (vec![None; clients as usize], 0);
+        for now in 0..6_000 {
+            let place = rng.below(clients.into()) as usize;
+            let (op, called_at, out) = open[place].take().unwrap_or_else(|| {
+                begun += 1;
+                (KeyValue::operation(&params, begun, &mut rng), now, None)
+            });
+            let client = &format!("c{place}");
+            let call = &Call { client, server: "n1", op: &op, called_at, now, settled: None };
+            let is_cut_off = place.is_multiple_of(3) && now / 1_000 % 2 == 1;
+            match out {
+                None if called_at == now => {
+                    checker.begin(call);
+                    open[place] = Some((op, called_at, None));
+                }
+                None if is_cut_off && rng.below(2) == 0 => {}
+                None => open[place] = Some((op.clone(), called_at, Some(store.apply(&op)))),
+                Some(_) if is_cut_off => {}
+                Some(Mismatch | Value(None)) => assert_eq!(checker.refuse(call), Ok(())),
+                Some(out) => assert_eq!(checker.answer(call, &out), Ok(()), "after {begun} calls"),
+            }
+        }
+    }
+}

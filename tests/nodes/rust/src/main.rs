@@ -2,6 +2,7 @@
 
 mod node;
 mod workloads;
+mod quirks;
 mod mischief;
 
 use std::time::Duration;
@@ -13,6 +14,8 @@ use workloads::{broadcast, echo, unique_ids};
 fn main() -> io::Result<()> {
     let args: Vec<String> = env::args().skip(1).collect();
     let (name, wrong) = match args.as_slice() {
+        [name, source] if name == "ids" => return quirks::ids(source),
+        [name, quirk] if name == "store" => return quirks::store(quirk),
         [name] => (name, false),
         [name, variant] if variant == "wrong" => (name, true),
         _ => usage(),
@@ -21,6 +24,7 @@ fn main() -> io::Result<()> {
         "echo" => serve(|_, request| echo(request, wrong)),
         "unique-ids" => unique_ids(wrong),
         "broadcast" => broadcast(wrong),
+        "patient-broadcast" => quirks::patient_broadcast(wrong),
         "no-init" => io::copy(&mut io::stdin(), &mut io::sink()).map(drop),
         "unknown-dest" => serve(|node, request| node.send("nobody", &request.body)),
         "endless-messages" => serve(|_, request| {
@@ -52,6 +56,6 @@ fn echo_after(action: fn()) -> io::Result<()> {
 }
 
 fn usage() -> ! {
-    eprintln!("usage: nodes NAME [wrong]");
+    eprintln!("usage: nodes NAME [wrong | QUIRK]");
     process::exit(2)
 }

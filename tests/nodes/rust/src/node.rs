@@ -17,6 +17,7 @@ impl Node {
 
 #[derive(Clone)]
 pub struct Message {
+    pub id: Value,
     pub src: String,
     pub dest: String,
     pub body: Value,
@@ -26,6 +27,7 @@ impl Message {
     fn parse(line: &str) -> serde_json::Result<Self> {
         let mut message: Value = serde_json::from_str(line)?;
         Ok(Self {
+            id: message["id"].take(),
             src: from_value(message["src"].take())?,
             dest: from_value(message["dest"].take())?,
             body: message["body"].take(),
@@ -39,6 +41,14 @@ impl Message {
     /// Answers with success and the fields of `body`.
     pub fn reply(&self, mut body: Value) {
         body["type"] = format!("{}_ok", self.kind()).into();
+        self.answer(body);
+    }
+
+    pub fn fail(&self, code: u64) {
+        self.answer(json!({"type": "error", "code": code}));
+    }
+
+    fn answer(&self, mut body: Value) {
         body["in_reply_to"] = self.body["msg_id"].clone();
         println!("{}", json!({"src": self.dest, "dest": self.src, "body": body}));
     }

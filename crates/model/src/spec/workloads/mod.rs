@@ -20,6 +20,8 @@ const NUMBERS: RangeInclusive<i64> = 0..=1_000_000_000;
 const RANDOM_VALUES: u32 = 999_999_999;
 /// How many values of a set an answer lists.
 const LISTED: usize = 12;
+/// How much of an id an answer shows.
+const ID_CHARS: usize = 1_000;
 
 /// Returns the text that it is sent.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -45,7 +47,7 @@ impl Service for Echo {
     }
 
     fn parse(words: &[&str]) -> Result<Rc<str>, OpError> {
-        Self::INFO.find(words).map(|_| words[1].into())
+        Self::INFO.find(&words[..words.len().min(2)]).map(|_| words[1..].join(" ").into())
     }
 
     fn print_op(text: &Rc<str>) -> String {
@@ -98,7 +100,11 @@ impl Service for UniqueIds {
     }
 
     fn print_out(id: &Rc<str>) -> String {
-        id.trim_matches('"').to_string()
+        let id = id.trim_matches('"');
+        match id.char_indices().nth(ID_CHARS) {
+            Some((end, _)) => format!("{}…", &id[..end]),
+            None => id.to_string(),
+        }
     }
 
     fn rows(&self) -> Vec<(String, String)> {

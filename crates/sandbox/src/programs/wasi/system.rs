@@ -46,6 +46,8 @@ pub struct System {
     monotonic_ns: u64,
     /// What the wall clock is ahead of the monotonic one.
     wall_offset_ns: u64,
+    /// Less than a tick, and another for each node. So no two nodes read the same nanosecond either.
+    own_ns: u64,
     /// When the unfinished `poll_oneoff` began, and when its first clock is due.
     polls_since_ns: Option<u64>,
     due_ns: Option<u64>,
@@ -56,13 +58,14 @@ impl System {
     pub fn new(launch: &Launch, is_go: bool) -> System {
         let arguments = ["node"].into_iter().chain(launch.arguments.iter().map(String::as_str));
         let arguments = arguments.map(|argument| format!("{argument}\0")).collect();
-        System { arguments, is_nonblocking: is_go, random: launch.seed, ..System::default() }
+        let (random, own_ns) = (launch.seed, launch.node as u64);
+        System { arguments, is_nonblocking: is_go, random, own_ns, ..System::default() }
     }
 
     pub fn receive(&mut self, input: &str, Clocks { wall, monotonic }: Clocks) {
         self.input.extend(input.as_bytes());
         self.monotonic_ns = self.monotonic_ns.max(1_000 * monotonic);
-        self.wall_offset_ns = (EPOCH_NS + 1_000 * (wall - monotonic as i64)) as u64;
+        self.wall_offset_ns = (EPOCH_NS + 1_000 * (wall - monotonic as i64)) as u64 + self.own_ns;
     }
 
     /// After how many microseconds the module goes on without input.
