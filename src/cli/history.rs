@@ -22,7 +22,7 @@ use crate::formats::jepsen::packed::unpack;
 use crate::formats::jepsen::recording::{self, Counts, Reading, Recording};
 use crate::parallel;
 use crate::scenario::diagnostic::{one_of, quote, words_of};
-use crate::scenario::encoding::decode_lossy;
+use crate::scenario::encoding::{UNDECODED, decode_with};
 use crate::scenario::units;
 use crate::spec::Consistency;
 
@@ -131,7 +131,7 @@ fn read(file: &str, watch: &Watch) -> Result<Vec<Recording>, String> {
     let bytes = unpack(bytes, MAX_BYTES).map_err(|error| format!("{file}: {error}"))?;
     watch.limit_memory(READING_MEMORY);
     watch.describe(|| "Reading the history".to_string());
-    let read = watch.finish(recording::read_in_turns(&decode_lossy(&bytes)));
+    let read = watch.finish(recording::read_in_turns(&decode_with(&bytes, UNDECODED)));
     let read = read.unwrap_or_else(|limit| Err(format!("cannot read all of it: {limit}")));
     read.map_err(|error| format!("{file}: {error}"))
 }

@@ -112,7 +112,12 @@ fn open_file(store: &Store, file: File) {
             {
                 return;
             }
-            Some(text) if is_small_log(&text) || is_history(&text) => {
+            Some(text) if is_history(&text) => {
+                let bytes = bytes.as_deref().unwrap_or_default();
+                let text = encoding::decode_with(bytes, encoding::UNDECODED);
+                return store.send(Command::OpenLog(name.into(), text.into()));
+            }
+            Some(text) if is_small_log(&text) => {
                 return store.send(Command::OpenLog(name.into(), text.into()));
             }
             Some(text) if text.len() <= MAX_TEXT => match undecoded {

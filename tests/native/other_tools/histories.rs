@@ -113,6 +113,19 @@ fn what_would_be_misread_is_an_error() {
 }
 
 #[test]
+fn a_replacement_character_is_a_letter_like_any_other() {
+    let ids = "0 :invoke :generate nil\n0 :ok :generate \"\u{fffd}-n0\"\n".repeat(2);
+    let utf16 = Vec::from_iter(ids.encode_utf16().flat_map(u16::to_le_bytes));
+    let escaped = ids.replace('\u{fffd}', "\\ufffd");
+    let with_bad_note = [b"caf\xe9\n", ids.as_bytes()].concat();
+    for file in [ids.into_bytes(), utf16, escaped.into_bytes(), with_bad_note] {
+        run("history -", file).is(1, &["the id \u{fffd}-n0 a second time"]);
+    }
+    let stale = "0 :invoke :write \"\u{fffd}\"\n0 :ok :write \"\u{fffd}\"\n0 :invoke :read nil\n0 :ok :read nil\n";
+    run("history -", stale).is(1, &["Not linearizable"]);
+}
+
+#[test]
 fn small_inversions_of_time_keep_the_order_of_the_file() {
     let history = |read_at: u32| {
         let event = |process, kind, f, value, time| {

@@ -87,6 +87,57 @@ fn polls_go_on_where_their_process_has_come() {
     check("", &table);
 }
 
+/// Maelstrom's `history.edn` has no answers to the last polls, and numbers as their keys.
+#[test]
+fn a_poll_without_its_answer_may_have_delivered_anything() {
+    let send = |it| format!(r#"0 send [[:send "9" {it}]] -> [[:send "9" [{it} {it}]]]"#);
+    let poll = |pairs| format!(r#"1 poll [[:poll]] -> [[:poll {{"9" [{pairs}]}}]]"#);
+    let [one, two, three] = [1, 2, 3].map(send);
+    let [first, second, third, text] = ["[1 1]", "[2 2]", "[3 3]", r#"[1 "1"]"#].map(poll);
+    let (bare, last) = ("1 poll [[:poll]] -> ok", "2 assign [9] -> ok; 2 poll [[:poll]] -> ok");
+    let table = format!(
+        r#"
+        {one}; {first}; {last} => 0, Valid kafka
+        {one}; {two}; {first}; {last} => 3, the poll on line 10. Maelstrom writes such answers only to history.txt
+        {one}; {two}; {three}; {first}; {bare}; {third}; 1 assign [] -> ok; {second} => 0, Valid kafka
+        {one}; {first}; {first}; {last} => 1, goes back to offset 1
+        {bare}; {one} => 1, but no poll delivers it
+        {one}; {text} => 1, a poll has "1" at offset 1 of key 9, but nobody has sent that"#
+    );
+    check("", &table);
+}
+
+/// `jepsen.independent` judges each key by itself.
+#[test]
+fn sets_and_counters_may_be_under_keys() {
+    let counters = "0 add [:a 5] -> ok; 1 add [:b 1] -> ok; 0 read [:a nil] -> [:a 5]";
+    let sets = "0 add [1 7] -> ok; 0 add [2 8] -> ok; 1 read [1 nil] -> [1 #{7}]";
+    let table = format!(
+        "
+        {counters}; 1 read nil -> [:b 1]; 2 read nil -> info; 3 read [:c nil] -> [:c nil] => 0, Valid counter
+        {counters} => 0, Valid counter
+        {counters}; 1 read [:b nil] -> [:b 6] => 1, in key :b, p1 reads 6 at the node of p1, but clients have added only 1
+        {counters}; 0 read [:b nil] -> [:b 0] => 1, in key :b, p0 reads 0
+        {counters}; 1 read [:b nil] -> [:b 0]; 1 read [:b nil] -> [:b 1] => 0, stale read: in key :b
+        {sets}; 1 read [2 nil] -> [2 [8]] => 0, Valid set
+        {sets}; 1 read [2 nil] -> [2 [7 8]] => 1, in key 2, the node of p1 lists 7
+        {sets}; 1 read [2 nil] -> [2 nil] => 1, in key 2, p0's 8 was acknowledged
+        {sets} => 3, in key 2, no read succeeded
+        0 add [1 7] -> ok; 0 add [1 8] -> ok; 0 add [1 9] -> ok; 0 read [1 nil] -> [7 8 9] => 0, Valid set"
+    );
+    check("", &table);
+
+    let call = |f, key, value| {
+        let event = |kind| {
+            format!(r#"{{"type":"{kind}","process":0,"f":"{f}","key":"{key}","value":{value}}}"#)
+        };
+        format!("{}\n{}\n", event("invoke"), event("ok"))
+    };
+    let added = call("add", "a", 2) + &call("add", "b", 3);
+    run("history -", added.clone() + &call("read", "a", 2)).is(0, &["Valid counter"]);
+    run("history -", added + &call("read", "a", 5)).is(1, &["in key \"a\""]);
+}
+
 #[test]
 fn the_reason_of_a_failure_may_take_several_lines() {
     let failed =
@@ -100,7 +151,8 @@ fn what_no_checker_takes_is_refused_by_name() {
     let table = "
         0 add 1 -> ok; 0 remove 1 -> ok => 2, line 3: `remove` is not supported in the workload `set`
         0 echo Please -> ok => 2, line 1: expected a text in quotes
-        0 add [1 2] -> ok => 2, line 1: sets and counters under keys are not supported
+        0 add [1 2] -> ok; 0 add 3 -> ok => 2, line 3: expected [key value]
+        0 add [1 2] -> ok; 0 read [1 nil] -> [2 2] => 2, line 3: the answer to this call has another key
         0 add 1 -> ok; 0 read nil -> 1.5 => 2, line 4: expected a whole number
         0 add 9223372036854775807 -> ok; 0 read nil -> 1 => 2, line 1: expected a number from
         0 poll [[:poll]] -> info; 1 txn [[:poll] [:send 1 2]] -> info => 2, `txn` is not supported in the workload `kafka`";

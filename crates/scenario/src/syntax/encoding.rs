@@ -7,6 +7,11 @@ const UTF8_MARK: &[u8] = b"\xef\xbb\xbf";
 /// The first bytes of gzip, zip, zstd, xz and bzip2.
 const PACKED: [&[u8]; 5] = [b"\x1f\x8b", b"PK\x03", b"\x28\xb5", b"\xfd7z", b"BZh"];
 
+/// Stands for bytes that are not text. U+FFFD cannot, because a valid file may have it. This one is a
+/// noncharacter, which Unicode sets aside for such internal use.
+#[doc(hidden)]
+pub const UNDECODED: char = char::MAX;
+
 /// The position of the first bytes that are not text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DecodeError {
@@ -54,12 +59,27 @@ pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, DecodeError> {
 
 /// Like [`decode`], but replaces invalid bytes with U+FFFD.
 pub fn decode_lossy(bytes: &[u8]) -> Cow<'_, str> {
-    match utf16(bytes) {
-        Some(letters) => {
-            letters.map(|letter| letter.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
-        }
-        None => String::from_utf8_lossy(bytes.strip_prefix(UTF8_MARK).unwrap_or(bytes)),
+    decode_with(bytes, char::REPLACEMENT_CHARACTER)
+}
+
+/// Like [`decode`], but replaces invalid bytes with a mark.
+#[doc(hidden)]
+pub fn decode_with(bytes: &[u8], mark: char) -> Cow<'_, str> {
+    if let Some(letters) = utf16(bytes) {
+        return letters.map(|letter| letter.unwrap_or(mark)).collect();
     }
+    let bytes = bytes.strip_prefix(UTF8_MARK).unwrap_or(bytes);
+    if let Ok(text) = std::str::from_utf8(bytes) {
+        return text.into();
+    }
+    let mut text = String::with_capacity(bytes.len());
+    for chunk in bytes.utf8_chunks() {
+        text.push_str(chunk.valid());
+        if !chunk.invalid().is_empty() {
+            text.push(mark);
+        }
+    }
+    text.into()
 }
 
 /// Returns the characters if the bytes are UTF-16, with `None` for each invalid one.

@@ -6,6 +6,7 @@ use std::ops::Add;
 use super::syntax::{Sort, Value};
 use super::values::{Datum, Word, Words};
 use interleave_scenario::diagnostic::quote;
+use interleave_scenario::encoding::UNDECODED;
 
 /// The process that injects faults and sends no requests.
 pub(super) const NEMESIS: &str = "nemesis";
@@ -383,7 +384,7 @@ impl Events {
 /// Returns true if a value had bytes that are not UTF-8. Different values could then look equal.
 fn has_replaced_bytes(value: &Value<'_>) -> bool {
     match value {
-        Value::Word(_, word) => !word.is_ascii() && word.contains(char::REPLACEMENT_CHARACTER),
+        Value::Word(_, word) => !word.is_ascii() && word.contains(UNDECODED),
         Value::List(items) => items.iter().any(has_replaced_bytes),
         Value::Map(all) => all.iter().flat_map(|(key, it)| [key, it]).any(has_replaced_bytes),
         Value::Nil => false,

@@ -1,4 +1,6 @@
 //! Histories of sets and counters, and which of their reads have to be complete.
+//!
+//! There may be one under each key. `jepsen.independent` then writes each value as `[key value]`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,9 +10,15 @@ use crate::formats::jepsen::values::Datum;
 use interleave_check::workloads::{Checker, CounterChecker, SetChecker};
 use interleave_model::spec::workloads::GrowOp;
 
+/// The calls of one set or counter.
+pub struct Object<C: Checker> {
+    pub key: Option<String>,
+    pub exchanges: Vec<Exchange<C>>,
+}
+
 /// As in Jepsen's `set-full`, nil is empty, an element may be listed twice, and other values are ignored.
-pub fn sets(calls: &Calls) -> Result<Vec<Exchange<SetChecker>>, String> {
-    exchanges(calls, i64::MAX, "a list of whole numbers", |found| {
+pub fn sets(calls: &Calls) -> Result<Vec<Object<SetChecker>>, String> {
+    objects(calls, i64::MAX, "a list of whole numbers", |found| {
         let items = if *found == Datum::Nil { &[] } else { found.list()? };
         let mut numbers = Vec::from_iter(items.iter().filter_map(|it| calls.words.integer(it)));
         numbers.sort_unstable();
@@ -19,59 +27,137 @@ pub fn sets(calls: &Calls) -> Result<Vec<Exchange<SetChecker>>, String> {
     })
 }
 
-/// The deltas are so small that no sum overflows.
-pub fn counters(calls: &Calls) -> Result<Vec<Exchange<CounterChecker>>, String> {
-    exchanges(calls, i32::MAX.into(), "a whole number", |found| calls.words.integer(found))
+/// Nil is 0. The deltas are so small that no sum overflows.
+pub fn counters(calls: &Calls) -> Result<Vec<Object<CounterChecker>>, String> {
+    objects(calls, i32::MAX.into(), "a whole number", |found| match found {
+        Datum::Nil => Some(0),
+        _ => calls.words.integer(found),
+    })
 }
 
-fn exchanges<T, C: Checker<Op = GrowOp, Out = Option<T>>>(
+/// Returns true if the reads find numbers, and not lists.
+pub fn are_counters(calls: &Calls) -> bool {
+    let (layout, reads) = (Layout::of(calls), calls.all.iter().filter(|it| is_read(calls, it)));
+    let mut found = reads.filter_map(|call| layout.found(call));
+    found.find(|it| **it != Datum::Nil).is_some_and(|it| it.word().is_some())
+}
+
+fn objects<T, C: Checker<Op = GrowOp, Out = Option<T>>>(
     calls: &Calls,
     most: i64,
     wanted: &str,
     found: impl Fn(&Datum) -> Option<T>,
-) -> Result<Vec<Exchange<C>>, String> {
-    let exchange = |(place, call): (usize, &Call)| {
-        if call.key != Datum::Missing || !is_read(calls, call) && call.value.list().is_some() {
-            return Err(format!(
-                "line {}: sets and counters under keys are not supported",
-                call.line
-            ));
-        } else if is_read(calls, call) {
-            let out = read_answer(call, wanted, &found)?.map(Some);
-            return Ok(Exchange { call: place, op: GrowOp::Read, out });
+) -> Result<Vec<Object<C>>, String> {
+    let (layout, mut by_key) = (Layout::of(calls), BTreeMap::<_, Vec<_>>::new());
+    for (place, call) in calls.all.iter().enumerate() {
+        let key = match layout.key(call) {
+            // A read may name its key only in the answer.
+            Err(_) if is_read(calls, call) && call.ok().is_none() => continue,
+            key => key?.map(|key| calls.words.print(key)),
+        };
+        let (op, out) = if is_read(calls, call) {
+            let out = read_answer(call, wanted, |value| found(layout.without_key(value)))?;
+            (GrowOp::Read, out.map(Some))
+        } else {
+            let value = (layout.without_key(&call.value), call.line);
+            let number = read(value, "a whole number", |it| calls.words.integer(it))?;
+            if number.saturating_abs() > most {
+                return Err(format!(
+                    "line {}: expected a number from -{most} to {most}",
+                    call.line
+                ));
+            }
+            (GrowOp::Add(number), call.ok().map(|_| None))
+        };
+        by_key.entry(key).or_default().push(Exchange { call: place, op, out });
+    }
+    let mut all =
+        Vec::from_iter(by_key.into_iter().map(|(key, exchanges)| Object { key, exchanges }));
+    all.sort_by_key(|object| object.exchanges[0].call);
+    Ok(all)
+}
+
+/// Where the events of a history have their key.
+#[derive(Clone, Copy, PartialEq)]
+enum Layout {
+    NoKey,
+    Field,
+    Pair,
+}
+
+impl Layout {
+    /// The first addition decides.
+    fn of(calls: &Calls) -> Layout {
+        match calls.all.iter().find(|call| !is_read(calls, call)) {
+            Some(call) if call.key != Datum::Missing => Layout::Field,
+            Some(call) if pair(&call.value).is_some() => Layout::Pair,
+            _ => Layout::NoKey,
         }
-        let number =
-            read((&call.value, call.line), "a whole number", |it| calls.words.integer(it))?;
-        if number.saturating_abs() > most {
-            return Err(format!("line {}: expected a number from -{most} to {most}", call.line));
+    }
+
+    fn key(self, call: &Call) -> Result<Option<&Datum>, String> {
+        let line = call.line;
+        match (self, &call.key) {
+            (Layout::Field, Datum::Missing) => {
+                Err(format!("line {line}: an event lacks its `key`"))
+            }
+            (Layout::Field, key) => Ok(Some(key)),
+            (Layout::NoKey, Datum::Missing) => Ok(None),
+            (Layout::Pair, Datum::Missing) => {
+                let answer = call.ok().and_then(|end| pair(&end.value));
+                match [pair(&call.value), answer].map(|it| it.map(|[key, _]| key)) {
+                    [Some(one), Some(other)] if one != other => {
+                        Err(format!("line {line}: the answer to this call has another key"))
+                    }
+                    [Some(key), _] | [_, Some(key)] => Ok(Some(key)),
+                    [None, None] => Err(format!("line {line}: expected [key value]")),
+                }
+            }
+            _ => {
+                Err(format!("line {line}: this event has a `key`, but the first addition has none"))
+            }
         }
-        Ok(Exchange { call: place, op: GrowOp::Add(number), out: call.ok().map(|_| None) })
-    };
-    calls.all.iter().enumerate().map(exchange).collect()
+    }
+
+    fn without_key(self, value: &Datum) -> &Datum {
+        pair(value).filter(|_| self == Layout::Pair).map_or(value, |[_, value]| value)
+    }
+
+    /// What a read has found, if it has succeeded.
+    fn found(self, call: &Call) -> Option<&Datum> {
+        Some(self.without_key(&call.ok()?.value))
+    }
+}
+
+fn pair(value: &Datum) -> Option<&[Datum; 2]> {
+    value.list()?.try_into().ok()
 }
 
 /// Returns a value in the answer to a read that is no whole number, such as a number in quotes.
 pub fn foreign_element(calls: &Calls, read: usize) -> Option<String> {
-    let found = calls.all[read].ok()?.value.list()?;
+    let found = Layout::of(calls).found(&calls.all[read])?.list()?;
     found.iter().find(|it| calls.words.integer(it).is_none()).map(|it| calls.words.print(it))
 }
 
-pub fn is_read(calls: &Calls, call: &Call) -> bool {
+fn is_read(calls: &Calls, call: &Call) -> bool {
     calls.function(call) == "read"
 }
 
-/// The successful read that began last.
-pub fn last_read(calls: &Calls) -> Option<usize> {
-    calls.all.iter().rposition(|call| is_read(calls, call) && call.ok().is_some())
-}
+impl<C: Checker<Op = GrowOp>> Object<C> {
+    /// The successful read that began last.
+    pub fn last_read(&self) -> Option<&Exchange<C>> {
+        self.exchanges.iter().rfind(|it| it.op == GrowOp::Read && it.out.is_some())
+    }
 
-/// The successful reads with which processes end, after every addition. In a finished run of Maelstrom
-/// these are the ones with `:final?`, a mark that `history.txt` lacks.
-pub fn final_reads(calls: &Calls) -> BTreeSet<usize> {
-    let additions = calls.all.iter().filter(|call| !is_read(calls, call));
-    let end = additions.map(|call| call.end.as_ref().map_or(call.at, |end| end.at)).max();
-    let mut last = BTreeMap::new();
-    last.extend(calls.all.iter().enumerate().map(|(place, call)| (call.process, place)));
-    let is_final = |call: &Call| Some(call.at) >= end && call.ok().is_some();
-    last.into_values().filter(|place| is_final(&calls.all[*place])).collect()
+    /// The successful reads with which processes end here, after every addition. In a finished run of
+    /// Maelstrom these are the ones with `:final?`, a mark that `history.txt` lacks.
+    pub fn final_reads(&self, calls: &Calls) -> BTreeSet<usize> {
+        let additions = self.exchanges.iter().filter(|it| it.op != GrowOp::Read);
+        let additions = additions.map(|it| &calls.all[it.call]);
+        let end = additions.map(|call| call.end.as_ref().map_or(call.at, |end| end.at)).max();
+        let mut last = BTreeMap::new();
+        last.extend(self.exchanges.iter().map(|it| (calls.all[it.call].process, it.call)));
+        let is_final = |call: &Call| Some(call.at) >= end && call.ok().is_some();
+        last.into_values().filter(|place| is_final(&calls.all[*place])).collect()
+    }
 }

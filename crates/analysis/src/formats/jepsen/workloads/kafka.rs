@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::replay::{Exchange, read, read_answer};
+use super::replay::{Exchange, Finding, read, read_answer};
 use crate::formats::jepsen::events::{Call, Calls, Kind};
 use crate::formats::jepsen::values::{Datum, Words};
 use interleave_check::workloads::KafkaChecker;
@@ -13,30 +13,69 @@ use interleave_model::spec::workloads::{KafkaOp, KafkaOut, Polled};
 /// Where a process has come in the logs that are assigned to it.
 type Positions = BTreeMap<Rc<str>, i64>;
 
-pub fn exchanges(calls: &Calls) -> Result<Vec<Exchange<KafkaChecker>>, String> {
-    // Subscribers may be moved to other logs and offsets at any time.
-    let has_subscribers = calls.all.iter().any(|call| calls.function(call) == "subscribe");
-    let mut positions = vec![Positions::new(); calls.processes.len()];
-    let (words, mut all) = (&calls.words, Vec::new());
-    for (place, call) in calls.all.iter().enumerate() {
-        let positions = &mut positions[call.process as usize];
-        if has_subscribers {
-            positions.clear();
-        }
-        let (op, out) = match calls.function(call) {
-            "send" => send(words, call)?,
-            "poll" => poll(words, call, positions)?,
-            "assign" if call.end.as_ref().is_some_and(|end| end.kind != Kind::Fail) => {
-                let keys = read((&call.value, call.line), "a list of keys", Datum::list)?;
-                let kept = keys.iter().filter_map(|it| positions.remove_entry(&key(words, it)?));
-                *positions = kept.collect();
-                continue;
+/// The sends and polls of a history.
+#[derive(Default)]
+pub struct Logs {
+    pub exchanges: Vec<Exchange<KafkaChecker>>,
+    /// The first poll with a message that is no whole number, as all that are sent are.
+    pub foreign: Option<Finding>,
+    /// The line of the last poll that has succeeded, but whose answer the file lacks.
+    pub unrecorded: Option<u32>,
+}
+
+impl Logs {
+    pub fn of(calls: &Calls) -> Result<Logs, String> {
+        // Subscribers may be moved to other logs and offsets at any time.
+        let has_subscribers = calls.all.iter().any(|call| calls.function(call) == "subscribe");
+        let mut positions = vec![Positions::new(); calls.processes.len()];
+        let (words, mut logs) = (&calls.words, Logs::default());
+        for (place, call) in calls.all.iter().enumerate() {
+            let positions = &mut positions[call.process as usize];
+            if has_subscribers {
+                positions.clear();
             }
-            _ => continue,
-        };
-        all.push(Exchange { call: place, op, out });
+            let answer = call.ok().and_then(|end| only_step(&end.value));
+            let (op, out) = match (calls.function(call), answer) {
+                ("send", _) => send(words, call)?,
+                ("poll", Some([_])) => {
+                    logs.unrecorded = call.ok().map(|end| end.line);
+                    positions.clear();
+                    continue;
+                }
+                ("poll", _) => match answer.and_then(|step| foreign_message(words, step)) {
+                    Some(why) => {
+                        logs.foreign.get_or_insert(Finding { call: place, why });
+                        continue;
+                    }
+                    None => poll(words, call, positions)?,
+                },
+                ("assign", _) if call.end.as_ref().is_some_and(|end| end.kind != Kind::Fail) => {
+                    let keys = read((&call.value, call.line), "a list of keys", Datum::list)?;
+                    let kept =
+                        keys.iter().filter_map(|it| positions.remove_entry(&key(words, it)?));
+                    *positions = kept.collect();
+                    continue;
+                }
+                _ => continue,
+            };
+            logs.exchanges.push(Exchange { call: place, op, out });
+        }
+        Ok(logs)
     }
-    Ok(all)
+}
+
+/// A sentence about a message in the answer to a poll that is no whole number.
+fn foreign_message(words: &Words, step: &[Datum]) -> Option<String> {
+    step.get(1)?.map()?.iter().find_map(|(name, pairs)| {
+        pairs.list()?.iter().find_map(|pair| {
+            let [offset, message] = pair.list()? else { return None };
+            let offset = words.integer(offset).filter(|_| words.integer(message).is_none())?;
+            let (name, message) = (key(words, name)?, words.print(message));
+            Some(format!(
+                "a poll has {message} at offset {offset} of key {name}, but nobody has sent that"
+            ))
+        })
+    })
 }
 
 fn send(words: &Words, call: &Call) -> Result<(KafkaOp, Option<KafkaOut>), String> {

@@ -17,8 +17,9 @@ use interleave_check::turns::Work;
 use interleave_check::workloads::SetChecker;
 use interleave_model::spec::Consistency;
 use interleave_scenario::diagnostic::{one_of, quote};
+use kafka::Logs;
 use replay::Finding;
-use verdicts::{Verdict, counter, echoes, ids, logs, set};
+use verdicts::{Verdict, counters, echoes, ids, logs, sets};
 
 /// The most characters of a value, and of a finding.
 const VALUE_MAX: usize = 60;
@@ -37,16 +38,12 @@ pub(super) enum Workload {
 impl Workload {
     /// Returns the workload that the functions of the calls show, if it is one of these.
     pub fn of(calls: &Calls) -> Option<Workload> {
-        let has_sums = || {
-            let reads = calls.all.iter().filter(|call| convergent::is_read(calls, call));
-            let mut found = reads.filter_map(Call::ok).map(|end| &end.value);
-            found.find(|it| it.scalar() != Some(None)).is_some_and(|it| it.word().is_some())
-        };
         calls.all.iter().find_map(|call| match calls.function(call) {
             "echo" => Some(Workload::Echo),
             "generate" => Some(Workload::UniqueIds),
             "broadcast" => Some(Workload::Broadcast),
-            "add" => Some(if has_sums() { Workload::Counter } else { Workload::Set }),
+            "add" if convergent::are_counters(calls) => Some(Workload::Counter),
+            "add" => Some(Workload::Set),
             "send" | "poll" => Some(Workload::Kafka),
             _ => None,
         })
@@ -119,12 +116,12 @@ impl Workload {
                     Workload::Set => SetChecker::of_additions(),
                     _ => SetChecker::of_broadcasts(),
                 };
-                Box::pin(set(shared, convergent::sets(&calls)?, checker, is_strict))
+                Box::pin(sets(shared, convergent::sets(&calls)?, checker, is_strict))
             }
             Workload::Counter => {
-                Box::pin(counter(shared, convergent::counters(&calls)?, is_strict))
+                Box::pin(counters(shared, convergent::counters(&calls)?, is_strict))
             }
-            Workload::Kafka => Box::pin(logs(shared, kafka::exchanges(&calls)?)),
+            Workload::Kafka => Box::pin(logs(shared, Logs::of(&calls)?)),
         };
         Ok(Box::pin(async move { self.explain(&calls, verdict.await, promise) }))
     }

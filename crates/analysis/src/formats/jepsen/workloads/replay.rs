@@ -59,13 +59,13 @@ pub async fn replay<C: Checker>(
     }
     events.sort_unstable();
 
-    let servers = Vec::from_iter(calls.processes.iter().map(|name| format!("the node of {name}")));
     for (count, (now, begins, place)) in (1..).zip(events) {
         let Exchange { call, op, out } = &exchanges[place];
         let Call { process, at, .. } = calls.all[*call];
+        let client = &calls.processes[process as usize];
         let observed = &workloads::Call {
-            client: &calls.processes[process as usize],
-            server: &servers[process as usize],
+            client,
+            server: &format!("the node of {client}"),
             op,
             called_at: at.into(),
             now: now.into(),

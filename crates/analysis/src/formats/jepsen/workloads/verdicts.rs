@@ -2,24 +2,48 @@
 
 use std::sync::Arc;
 
-use super::convergent;
+use super::convergent::{self, Object};
+use super::kafka::Logs;
 use super::replay::{Exchange, Finding, replay};
 use crate::formats::jepsen::events::{Call, Calls};
+use interleave_check::turns::end_turn;
 use interleave_check::workloads::{
-    CounterChecker, EchoChecker, KafkaChecker, SetChecker, UniqueIdsChecker,
+    Checker, CounterChecker, EchoChecker, KafkaChecker, SetChecker, UniqueIdsChecker,
 };
+use interleave_model::spec::workloads::GrowOp;
+
+const NO_READ: &str = "no read succeeded";
 
 pub enum Verdict {
     /// With a finding that only a stricter reading of the history would count.
     Valid(Option<Finding>),
     Invalid(Finding),
-    Undecided(&'static str),
+    Undecided(String),
+}
+
+impl Verdict {
+    fn badness(&self) -> u8 {
+        match self {
+            Verdict::Valid(None) => 0,
+            Verdict::Valid(Some(_)) => 1,
+            Verdict::Undecided(_) => 2,
+            Verdict::Invalid(_) => 3,
+        }
+    }
+
+    fn reason(&mut self) -> Option<&mut String> {
+        match self {
+            Verdict::Valid(None) => None,
+            Verdict::Valid(Some(finding)) | Verdict::Invalid(finding) => Some(&mut finding.why),
+            Verdict::Undecided(why) => Some(why),
+        }
+    }
 }
 
 /// For Maelstrom, an echo that fails or times out is wrong too.
 pub async fn echoes(calls: Arc<Calls>, all: Vec<Exchange<EchoChecker>>) -> Verdict {
     if calls.all.iter().all(|call| call.end.is_none()) {
-        return Verdict::Undecided("no call has ended");
+        return Verdict::Undecided("no call has ended".into());
     }
     let finding = replay(&calls, &all, &mut EchoChecker, &|_| false).await.or_else(|| {
         let call = calls.all.iter().position(|call| call.end.is_some() && call.ok().is_none())?;
@@ -30,7 +54,7 @@ pub async fn echoes(calls: Arc<Calls>, all: Vec<Exchange<EchoChecker>>) -> Verdi
 
 pub async fn ids(calls: Arc<Calls>, all: Vec<Exchange<UniqueIdsChecker>>) -> Verdict {
     if all.iter().all(|exchange| exchange.out.is_none()) {
-        return Verdict::Undecided("no call succeeded");
+        return Verdict::Undecided("no call succeeded".into());
     }
     let finding = replay(&calls, &all, &mut UniqueIdsChecker::default(), &|_| false).await;
     finding.map_or(Verdict::Valid(None), Verdict::Invalid)
@@ -40,70 +64,116 @@ pub async fn ids(calls: Arc<Calls>, all: Vec<Exchange<UniqueIdsChecker>>) -> Ver
 fn strictly(finding: Option<Finding>) -> Verdict {
     let why =
         "no read is stale, which is all that Jepsen asks; an order of the calls is not searched";
-    finding.map_or(Verdict::Undecided(why), Verdict::Invalid)
+    finding.map_or(Verdict::Undecided(why.into()), Verdict::Invalid)
+}
+
+pub async fn sets(
+    calls: Arc<Calls>,
+    all: Vec<Object<SetChecker>>,
+    checker: SetChecker,
+    is_strict: bool,
+) -> Verdict {
+    each_key(&all, async |object| set(&calls, object, checker.clone(), is_strict).await).await
+}
+
+/// As for Jepsen's `counter`, a key without a read has nothing to judge.
+pub async fn counters(
+    calls: Arc<Calls>,
+    mut all: Vec<Object<CounterChecker>>,
+    is_strict: bool,
+) -> Verdict {
+    all.retain(|object| object.last_read().is_some());
+    each_key(&all, async |object| counter(&calls, object, is_strict).await).await
+}
+
+/// The worst verdict on a key, and of equally bad ones the first.
+async fn each_key<C: Checker<Op = GrowOp>>(
+    all: &[Object<C>],
+    judge: impl AsyncFn(&Object<C>) -> Verdict,
+) -> Verdict {
+    if all.is_empty() {
+        return Verdict::Undecided(NO_READ.into());
+    }
+    let mut worst = Verdict::Valid(None);
+    for object in all {
+        let mut verdict = judge(object).await;
+        if let (Some(key), Some(why)) = (&object.key, verdict.reason()) {
+            why.insert_str(0, &format!("in key {key}, "));
+        }
+        if verdict.badness() > worst.badness() {
+            worst = verdict;
+        }
+        end_turn().await;
+    }
+    worst
 }
 
 /// For `set-full`, an element is lost only if the very last read lacks it.
-pub async fn set(
-    calls: Arc<Calls>,
-    all: Vec<Exchange<SetChecker>>,
+async fn set(
+    calls: &Calls,
+    object: &Object<SetChecker>,
     mut checker: SetChecker,
     is_strict: bool,
 ) -> Verdict {
-    let Some(last) = convergent::last_read(&calls) else {
-        return Verdict::Undecided("no read succeeded");
-    };
-    match replay(&calls, &all, &mut checker.clone(), &|it| is_strict || it == last).await {
+    let Some(last) = object.last_read() else { return Verdict::Undecided(NO_READ.into()) };
+    let all = &object.exchanges;
+    match replay(calls, all, &mut checker.clone(), &|it| is_strict || it == last.call).await {
         finding if is_strict => strictly(finding),
         Some(mut finding) => {
-            let foreign = convergent::foreign_element(&calls, finding.call);
+            let foreign = convergent::foreign_element(calls, finding.call);
             finding
                 .why
                 .extend(foreign.map(|it| format!("; it lists {it}, which is no whole number")));
             Verdict::Invalid(finding)
         }
-        None if all[last].out.iter().flatten().all(|found| found.is_empty()) => {
-            Verdict::Undecided("no read began after an addition had succeeded")
+        None if last.out.iter().flatten().all(|found| found.is_empty()) => {
+            Verdict::Undecided("no read began after an addition had succeeded".into())
         }
         None => {
-            let finals = convergent::final_reads(&calls);
-            Verdict::Valid(replay(&calls, &all, &mut checker, &|it| finals.contains(&it)).await)
+            let finals = object.final_reads(calls);
+            Verdict::Valid(replay(calls, all, &mut checker, &|it| finals.contains(&it)).await)
         }
     }
 }
 
 /// Maelstrom needs the final reads to be complete, and Jepsen all of them.
-pub async fn counter(
-    calls: Arc<Calls>,
-    all: Vec<Exchange<CounterChecker>>,
-    is_strict: bool,
-) -> Verdict {
-    if convergent::last_read(&calls).is_none() {
-        return Verdict::Undecided("no read succeeded");
-    }
-    let stale = replay(&calls, &all, &mut CounterChecker::default(), &|_| true).await;
+async fn counter(calls: &Calls, object: &Object<CounterChecker>, is_strict: bool) -> Verdict {
+    let all = &object.exchanges;
+    let stale = replay(calls, all, &mut CounterChecker::default(), &|_| true).await;
     if is_strict {
         return strictly(stale);
     }
-    let finals = convergent::final_reads(&calls);
-    match replay(&calls, &all, &mut CounterChecker::default(), &|it| finals.contains(&it)).await {
+    let finals = object.final_reads(calls);
+    match replay(calls, all, &mut CounterChecker::default(), &|it| finals.contains(&it)).await {
         Some(finding) => Verdict::Invalid(finding),
         None if finals.is_empty() && stale.is_some() => Verdict::Undecided(
-            "a read is stale, which is not linearizable, and no final read shows the sum in the end",
+            "a read is stale, which is not linearizable, and no final read shows the sum in the end".into(),
         ),
         None => Verdict::Valid(stale),
     }
 }
 
-pub async fn logs(calls: Arc<Calls>, all: Vec<Exchange<KafkaChecker>>) -> Verdict {
-    if all.iter().all(|exchange| exchange.out.is_none()) {
-        return Verdict::Undecided("no send or poll succeeded");
-    }
+pub async fn logs(calls: Arc<Calls>, Logs { exchanges, foreign, unrecorded }: Logs) -> Verdict {
     let mut checker = KafkaChecker::new(calls.processes.len());
-    let finding = replay(&calls, &all, &mut checker, &|_| false).await.or_else(|| {
-        let (at, why) = checker.unpolled()?;
+    if let Some(finding) = foreign {
+        return Verdict::Invalid(finding);
+    } else if exchanges.iter().all(|exchange| exchange.out.is_none()) {
+        return Verdict::Undecided("no send or poll succeeded".into());
+    } else if let Some(finding) = replay(&calls, &exchanges, &mut checker, &|_| false).await {
+        return Verdict::Invalid(finding);
+    }
+    let unpolled = checker.unpolled().and_then(|(at, why)| {
         let is_send = |call: &Call| call.ok().is_some_and(|end| u64::from(end.at) == at);
         Some(Finding { call: calls.all.iter().position(is_send)?, why })
     });
-    finding.map_or(Verdict::Valid(None), Verdict::Invalid)
+    match (unpolled, unrecorded) {
+        (None, _) => Verdict::Valid(None),
+        (Some(Finding { call, why }), Some(line)) if calls.all[call].line < line => {
+            Verdict::Undecided(format!(
+                "{why} in this file, which leaves out the answer of the poll on line {line}. Maelstrom \
+             writes such answers only to history.txt, so check that file"
+            ))
+        }
+        (Some(finding), _) => Verdict::Invalid(finding),
+    }
 }
