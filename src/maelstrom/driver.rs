@@ -3,9 +3,11 @@
 //! As in Maelstrom, a request goes to a client that is free, and waits if there is none. So requests are
 //! chosen while the run goes on, which records them as actions.
 
+use super::last_polls::{self, LastPolls};
 use super::nemesis::{Episode, episodes};
 use super::plan::Plan;
-use crate::fuzz::{Violation, first_violation, for_each_target};
+use crate::check::turns::finish;
+use crate::fuzz::{Searched, Violation, first_violation, for_each_target, search_transactions};
 use crate::scenario::Scenario;
 use crate::sim::action::{Action, Target};
 use crate::sim::rng::{Rng, Stream};
@@ -52,6 +54,8 @@ pub struct Tested {
     /// When the last requests began, if there were any.
     pub settled_at: Option<Time>,
     pub was_overloaded: bool,
+    /// True if the search through all transactions has ended without a result.
+    pub has_given_up: bool,
 }
 
 /// Why a test ends early.
@@ -87,7 +91,7 @@ pub fn replay(scenario: Scenario) -> Result<Tested, String> {
         scenario.until += BEAT;
         run.run_to(scenario.until, u64::MAX);
     }
-    Ok(Tested { violation: first_violation(&tested.run), ..tested })
+    Ok(Tested { violation: first_violation(&tested.run), ..tested }.searched())
 }
 
 pub fn drive(
@@ -107,7 +111,7 @@ pub fn drive(
     scenario.setup.script.iter_mut().for_each(|line| line.recorded = false);
     drop_unused_groups(&mut scenario.setup);
     episodes.retain(|episode| episode.during.start < run.now());
-    Ok(driver.tested)
+    Ok(driver.tested.searched())
 }
 
 pub fn drop_unused_groups(setup: &mut Setup) {
@@ -132,14 +136,27 @@ impl Tested {
             episodes: Vec::new(),
             settled_at: None,
             was_overloaded: false,
+            has_given_up: false,
         })
+    }
+
+    /// Judges all transactions together, unless the test has failed already.
+    fn searched(mut self) -> Tested {
+        if self.violation.is_none() {
+            match finish(search_transactions(&self.run)) {
+                Searched::Nothing => {}
+                Searched::Violation(violation) => self.violation = Some(violation),
+                Searched::GaveUp => self.has_given_up = true,
+            }
+        }
+        self
     }
 
     pub fn workload(&self) -> &'static WorkloadInfo {
         self.scenario.entry.workload.expect("only workloads run programs")
     }
 
-    fn terms(&self) -> Terms {
+    pub fn terms(&self) -> Terms {
         (self.workload().terms)(&self.scenario.setup.params)
     }
 
@@ -174,10 +191,22 @@ impl Driver<'_> {
         }
         self.run_to((self.now() + self.tested.terms().settle + 1).next_multiple_of(BEAT))?;
         let end = *self.tested.settled_at.insert(self.tested.run.now()) + LAST_PHASE;
-        for client in self.tested.run.names().clients().take(self.plan.nodes as usize) {
+        let clients = self.tested.run.names().clients().take(self.plan.nodes as usize);
+        if workload.name == last_polls::WORKLOAD {
+            return self.poll_to_the_end(LastPolls::new(&self.tested.run, clients));
+        }
+        for client in clients {
             last.iter().try_for_each(|op| self.request(client, op))?;
         }
         self.wait_while(|it| it.now() < end && !busy_clients(&it.tested.run).is_empty())
+    }
+
+    fn poll_to_the_end(&mut self, mut polls: LastPolls) -> Result<(), Stop> {
+        while let Some(due) = polls.due(&self.tested.run) {
+            due.iter().try_for_each(|(client, op)| self.request(*client, op))?;
+            self.run_to(self.now() + last_polls::STEP)?;
+        }
+        Ok(())
     }
 
     fn load(&mut self) -> Result<(), Stop> {

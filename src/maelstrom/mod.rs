@@ -6,6 +6,7 @@
 
 mod plan;
 mod nemesis;
+mod last_polls;
 mod driver;
 mod children;
 mod real_time;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::driver::Tested;
+use super::last_polls;
 use crate::protocols::blocks::phrases::counted;
 use crate::sim::session::{Call, Outcome, Session};
 use interleave_user_code::is_miss;
@@ -71,7 +72,8 @@ impl Tested {
         }
         let (calls, cast) = (self.run.calls(), self.run.cast());
         let violation = self.violation.as_ref().map(|violation| violation.because.clone());
-        match violation.or_else(|| self.shortfall(&calls, availability)) {
+        let unseen = || last_polls::failure(&self.run, &calls, self.terms().settle);
+        match violation.or_else(|| self.shortfall(&calls, availability)).or_else(unseen) {
             Some(why) => Judgement::Failed(cast.sentence(&why)),
             None => self
                 .doubt(&calls)
@@ -115,7 +117,8 @@ impl Tested {
                 "no `{kind}` succeeds, which may be chance; try a higher `--rate`"
             ));
         }
-        if self.run.full_verdicts().iter().any(|verdict| !verdict.is_promised) {
+        if self.has_given_up || self.run.full_verdicts().iter().any(|verdict| !verdict.is_promised)
+        {
             return Some(
                 "a part of the history is too complex to judge; try a lower `--concurrency`".into(),
             );

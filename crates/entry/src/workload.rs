@@ -15,6 +15,8 @@ pub struct WorkloadInfo {
     pub example: &'static str,
     /// The body of each request, with that of its answer.
     pub bodies: &'static [[&'static str; 2]],
+    /// True if each call is a transaction.
+    pub has_transactions: bool,
     /// The operation that shows what a node knows after so many random operations.
     pub probe: fn(&Params, u64) -> String,
     /// Returns true if an operation does no more than a probe.

@@ -23,6 +23,8 @@ use interleave_sim::verdict::Verdicts;
 pub const COST: &str = "cost";
 /// Its row with the quantiles of Maelstrom's stable latency.
 pub const STABLE_LATENCY: &str = "stable latency";
+/// The name of its row with the acknowledged messages of logs that no poll has delivered.
+pub const UNSEEN: &str = "not polled";
 /// The messages are counted after every so many calls. With fewer, timers would decide the count.
 pub const COUNTED_CALLS: u64 = 100;
 
@@ -177,6 +179,7 @@ impl<W: Workload> Monitor<W> {
             ("latency", spread(self.latencies.iter().copied().collect())),
             ("reads lag behind", self.checker.as_ref().and_then(|it| spread(it.lags()))),
             (STABLE_LATENCY, stable.and_then(|it| quantiles(it.stable_latencies()))),
+            (UNSEEN, self.checker.as_ref().and_then(Checker::unseen)),
         ];
         let rows = rows.into_iter().filter_map(|(name, value)| Some((name.to_string(), value?)));
         Panel::Table { title: COST, rows: rows.collect(), durable: true }

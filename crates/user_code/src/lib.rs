@@ -23,7 +23,7 @@ mod tables;
 mod topology;
 mod workloads;
 
-pub use checks::{COST, COUNTED_CALLS};
+pub use checks::{COST, COUNTED_CALLS, UNSEEN};
 use engine::UserCode;
 use interleave_entry::{Family, Listing, WorkloadInfo, location};
 use interleave_model::spec::KeyValue;
@@ -39,7 +39,7 @@ pub use {
     readings::{lapses_of, last_lines_of, stable_latencies_of},
 };
 #[cfg(not(target_arch = "wasm32"))]
-pub use {display::READY, tables::Timer, workloads::consistency_of};
+pub use {display::READY, tables::Timer, workloads::elle::ElleModel};
 
 macro_rules! listings {
     ($($name:ident: $workload:ty),*) => {
@@ -74,6 +74,7 @@ const fn info_of<W: Workload>() -> WorkloadInfo {
         name: W::NAME,
         example: W::EXAMPLE,
         bodies: W::BODIES,
+        has_transactions: W::CALLS_ARE_TRANSACTIONS,
         probe: |params, calls| W::print_op(&W::probe(params, calls)),
         is_like_probe: |params, op| {
             W::parse(&Vec::from_iter(op.split(' '))).is_ok_and(|op| W::is_like_probe(params, &op))

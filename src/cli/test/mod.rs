@@ -120,6 +120,10 @@ fn test(plan: &Plan, options: &Options, progress: &Progress) -> Result<(Tested, 
         }
     };
 
+    if let Some((_, unchecked)) = options.consistency().filter(|_| plan.workload.has_transactions) {
+        summary.unchecked = unchecked;
+    }
+
     match tested.violation.as_ref().filter(|_| summary.lag.is_none() && !options.no_shrink) {
         Some(violation) => {
             progress.describe(|| "Shrinking a failure; `--no-shrink` skips this".to_string());

@@ -20,7 +20,7 @@ use crate::scenario::{Scenario, parse_full};
 use crate::sim::action::Delay;
 use crate::types::{MILLISECOND, SECOND, Span, Time};
 use interleave_entry::WorkloadInfo;
-use interleave_user_code::consistency_of;
+use interleave_user_code::ElleModel;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -81,9 +81,9 @@ pub struct Options {
     /// The mean time between two faults of a kind
     #[arg(long, value_name = "SECONDS", value_parser = seconds, default_value = "10")]
     nemesis_interval: Time,
-    /// What transactions promise, with commas [default: strict-serializable]
-    #[arg(long, value_name = "MODELS", value_delimiter = ',', value_parser = |it: &str| consistency_of(it.trim()))]
-    consistency_models: Vec<&'static str>,
+    /// What transactions promise: models of Elle, with commas [default: strict-serializable]
+    #[arg(long, value_name = "MODELS", value_delimiter = ',', value_parser = ElleModel::named)]
+    consistency_models: Vec<ElleModel>,
     /// The share of the requests that must succeed: 0 to 1, or `total`
     #[arg(long, value_name = "SHARE", value_parser = availability, default_value = "0")]
     pub availability: f64,
@@ -234,7 +234,7 @@ impl Options {
                 &Some(Span(settle).to_string()),
             ),
             ("topology", "topology", &self.topology),
-            ("consistency-models", "consistency", &self.strongest_model()?.map(String::from)),
+            ("consistency-models", "consistency", &self.consistency().map(|(word, _)| word.into())),
             ("key-count", "key_count", &self.key_count),
             ("max-txn-length", "max_txn_length", &self.max_txn_length),
             ("max-writes-per-key", "max_writes_per_key", &self.max_writes_per_key),
@@ -260,26 +260,9 @@ impl Options {
         read(&text)
     }
 
-    /// The model that implies all others. Of the two in the middle, neither implies the other.
-    fn strongest_model(&self) -> Result<Option<&'static str>, String> {
-        const STRONGEST_FIRST: [&str; 7] = [
-            "strict_serializable",
-            "serializable",
-            "snapshot_isolation",
-            "repeatable_read",
-            "monotonic_atomic_view",
-            "read_committed",
-            "read_uncommitted",
-        ];
-        let mut wanted =
-            STRONGEST_FIRST.into_iter().filter(|it| self.consistency_models.contains(it));
-        match [wanted.next(), wanted.next()] {
-            [Some("snapshot_isolation"), Some("repeatable_read")] => {
-                Err("--consistency-models: test snapshot-isolation and repeatable-read one by one"
-                    .into())
-            }
-            [strongest, _] => Ok(strongest),
-        }
+    /// The setting for the consistency models, and what a test with it does not check.
+    pub fn consistency(&self) -> Option<(&'static str, Vec<String>)> {
+        ElleModel::choose(&self.consistency_models, self.workload)
     }
 }
 

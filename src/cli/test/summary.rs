@@ -30,6 +30,8 @@ pub struct Summary {
     /// A sentence for each kind of thing that Maelstrom would not let pass, in any of the tests.
     pub warnings: BTreeMap<String, String>,
     pub last_lines: Option<LastLines>,
+    /// What the consistency models forbid, but the test does not look for.
+    pub unchecked: Vec<String>,
 }
 
 /// Of the last test, before any shrinking.
@@ -72,6 +74,7 @@ impl Summary {
             hints: Vec::new(),
             warnings: BTreeMap::new(),
             last_lines: tested.last_lines(),
+            unchecked: Vec::new(),
         }
     }
 
@@ -110,6 +113,7 @@ impl Summary {
     pub fn lines(&self) -> Vec<String> {
         let Figures { seed, nodes, actions, length, faults, requests, cost, .. } = &self.figures;
         let mut lines = Vec::from_iter(self.reason().into_iter().chain(&self.hints).cloned());
+        lines.extend(self.unchecked.iter().map(|what| format!("Not checked: {what}.")));
         let test = match self.tests {
             0 => "The replay".to_string(),
             1 => "The test".to_string(),
@@ -163,6 +167,7 @@ impl Summary {
                 "verdict": self.word().to_lowercase(),
                 "because": self.reason(),
                 "broken": broken,
+                "unchecked": self.unchecked,
                 "tests": self.tests,
                 "seed": seed,
                 "length_us": length,

@@ -3,6 +3,7 @@
 #![cfg(unix)]
 
 mod fidelity;
+mod endings;
 mod misbehaviour;
 mod modules;
 mod nodes;

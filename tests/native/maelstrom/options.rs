@@ -80,7 +80,10 @@ fn a_wrong_option_is_named() {
         ("--concurrency n2", "2n for two at each node"),
         ("--availability 90", "from 0 to 1, or `total`"),
         ("-w broadcast --topology ring", "--topology: *ring*grid"),
-        ("-w txn-list-append --consistency-models cursor-stability", "cursor-stability"),
+        (
+            "-w txn-list-append --consistency-models serialisable",
+            "serialisable*strict-serializable",
+        ),
         ("--replay a.scenario", "needs a WASI module"),
     ] {
         says(&desk.test(&desk.script(""), flags)["error"], words);

@@ -8,6 +8,7 @@ mod limits;
 mod properties;
 mod text;
 mod time_travel;
+mod transactions;
 mod transcript;
 mod workloads;
 

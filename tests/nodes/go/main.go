@@ -21,7 +21,9 @@ var nodes = map[string]func(n *Node, wrong bool){
 	"pn-counter":      pnCounter,
 	"lin-kv":          linKV,
 	"kafka":           kafka,
+	"kafka-alone":     kafkaAlone,
 	"txn-list-append": txnListAppend,
+	"txn-alone":       txnListAppendAlone,
 	"txn-rw-register": txnRWRegister,
 }
 

@@ -33,7 +33,10 @@ pub use judge::{Examination, Found, Violation, ViolationKind, as_counterexample,
 pub use requests::operation;
 #[cfg(not(target_arch = "wasm32"))]
 #[doc(hidden)]
-pub use {designs::design_lines, judge::first_violation, targets::for_each_target};
+pub use {
+    code::Searched, code::search_transactions, designs::design_lines, judge::first_violation,
+    targets::for_each_target,
+};
 
 use designs::Range;
 use generator::Generator;

@@ -95,6 +95,15 @@ impl Checker for KafkaChecker {
             _ => Err(Anomaly::Misfit),
         }
     }
+
+    fn unseen(&self) -> Option<String> {
+        let (key, offset, Entry { message, .. }) = self.first_unpolled()?;
+        let first = format!("{message} at offset {offset} of key {key}");
+        Some(match self.all_unpolled().count() {
+            1 => first,
+            count => format!("{first} and {} more", count - 1),
+        })
+    }
 }
 
 impl KafkaChecker {
@@ -104,11 +113,19 @@ impl KafkaChecker {
 
     /// The first acknowledgement of a message that nobody has polled: its time, and a sentence.
     pub fn unpolled(&self) -> Option<(Time, String)> {
-        let all =
-            self.logs.iter().flat_map(|(key, log)| log.entries.iter().map(move |it| (key, it)));
-        let unpolled = all.filter(|(_, (_, entry))| !entry.is_polled);
-        let (key, (offset, entry)) = unpolled.min_by_key(|(_, (_, entry))| entry.known_at)?;
-        Some((entry.known_at, format!("{}, but no poll delivers it", entry.told(key, *offset))))
+        let (key, offset, entry) = self.first_unpolled()?;
+        Some((entry.known_at, format!("{}, but no poll delivers it", entry.told(key, offset))))
+    }
+
+    fn first_unpolled(&self) -> Option<(&str, i64, &Entry)> {
+        self.all_unpolled().min_by_key(|(.., entry)| entry.known_at)
+    }
+
+    fn all_unpolled(&self) -> impl Iterator<Item = (&str, i64, &Entry)> {
+        self.logs.iter().flat_map(|(key, log)| {
+            let unpolled = log.entries.iter().filter(|(_, entry)| !entry.is_polled);
+            unpolled.map(move |(offset, entry)| (&**key, *offset, entry))
+        })
     }
 
     fn log(&mut self, key: &Rc<str>) -> &mut Log {

@@ -17,7 +17,7 @@ pub use echo::EchoChecker;
 pub use kafka::KafkaChecker;
 pub use key_value::KeyValueChecker;
 pub use set::SetChecker;
-pub use transactions::TransactionChecker;
+pub use transactions::{IsolationModel, TransactionChecker};
 pub use unique_ids::UniqueIdsChecker;
 
 use interleave_model::types::Time;
@@ -48,6 +48,11 @@ pub trait Checker: Clone + 'static {
     /// the updates that the latest read has.
     fn stable_latencies(&self) -> Vec<Time> {
         Vec::new()
+    }
+
+    /// What was acknowledged but is in no answer so far, in a few words. Only logs have that.
+    fn unseen(&self) -> Option<String> {
+        None
     }
 }
 

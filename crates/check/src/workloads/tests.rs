@@ -163,18 +163,62 @@ fn kafka() {
     check::<Kafka>(KafkaChecker::new(2), out, table);
 }
 
+/// Reads an answer such as `w:1:7,r:2=8+9`.
+fn performed(steps: &str) -> Performed {
+    let step = |text: &str| {
+        let (step, found) = text.split_once('=').unwrap_or((text, ""));
+        let found = found.split('+').flat_map(str::parse).collect();
+        (RwRegister::parse(&["txn", step]).unwrap()[0], found)
+    };
+    steps.split(',').map(step).collect()
+}
+
+/// Each line has an anomaly, and the weakest models that forbid it in Elle or in their papers. Clients
+/// run one transaction after the other.
+#[test]
+fn an_anomaly_fails_exactly_the_models_that_forbid_it() {
+    let both = "
+        c1 w:1:7,r:1 => monotonic_atomic_view
+        c1 w:1:7,w:2:8; c2 r:1=7,r:2 => monotonic_atomic_view consistent_view
+        c1 w:1:7,w:2:8; c2 r:2,r:1=7 => read_atomic consistent_view
+        c1 r:1,w:1:7; c2 r:1,w:1:8 => cursor_stability
+        c1 w:1:7; c2 r:1=7,w:2:8; c3 r:2=8,r:1 => consistent_view
+        c1 w:1:7; c2 w:2:8; c3 r:1=7,r:2; c4 r:1,r:2=8 => snapshot_isolation
+        c1 r:2,w:1:7; c2 r:1,w:2:8 => serializable strong_snapshot_isolation
+        c1 w:1:7; c1 r:1 => strong_session_snapshot_isolation
+        c1 w:1:7; c2 r:1=7; c2 r:1 => strong_session_snapshot_isolation
+        c1 w:1:7; c1 w:1:8; c1 r:1=7 => strong_session_snapshot_isolation
+        c1 w:1:7; c2 r:1 => strong_snapshot_isolation
+        c1 r:1=7 => none";
+    let lists = "
+        c1 w:1:7; c1 w:1:8; c2 r:1=8+7 => strong_session_read_uncommitted
+        c1 w:1:7; c2 w:1:8; c3 r:1=8+7 => strong_read_uncommitted
+        c1 w:1:7; c1 w:1:8,w:2:9; c2 r:2=9,w:1:6; c3 r:1=6+7+8 => read_committed strong_read_uncommitted
+        c1 w:1:7; c1 w:2:9; c2 r:2=9,w:1:6; c3 r:1=6+7 => strong_session_read_committed strong_read_uncommitted";
+    for (table, has_lists) in [(both, true), (both, false), (lists, true)] {
+        for (history, weakest) in table.lines().filter_map(|it| it.trim().split_once(" => ")) {
+            let call = |text: &str| {
+                let (client, answer) = text.split_once(' ').unwrap();
+                let asked = Vec::from_iter(answer.split(',').flat_map(|it| it.split('=').next()));
+                format!("{client} txn {} -> {answer}", asked.join(","))
+            };
+            let steps = Vec::from_iter(history.split("; ").map(call)).join("; ");
+            for model in IsolationModel::ALL {
+                let mut weakest = weakest.split(' ').map(|it| IsolationModel::find(it).unwrap());
+                let checker = TransactionChecker::new(model, has_lists);
+                let verdict = judge::<RwRegister>(checker, performed, &steps);
+                let is_forbidden = weakest.any(|it| model.implies(it));
+                assert_eq!(verdict != "right", is_forbidden, "{history}: {}: {verdict}", model.id);
+            }
+        }
+    }
+}
+
 /// Each history is allowed by the first level and forbidden by the second, after Adya and Bailis et al.
 #[test]
 fn transactions() {
     use interleave_model::spec::Consistency::*;
-    let out = |steps: &str| {
-        let step = |text: &str| {
-            let (step, found) = text.split_once('=').unwrap_or((text, ""));
-            let found = found.split('+').flat_map(str::parse).collect();
-            (RwRegister::parse(&["txn", step]).unwrap()[0], found)
-        };
-        steps.split(',').map(step).collect()
-    };
+    let out = performed;
     let both = [
         (ReadUncommitted, ReadCommitted, "
             c1 txn w:1:7; c2 txn r:1 -> r:1=7; c1 -> refused => c2 reads 7 in key 1 from a transaction of c1 that is refused
@@ -193,10 +237,10 @@ fn transactions() {
     for ((weak, strong, table), has_lists) in
         both.into_iter().flat_map(|it| [(it, true), (it, false)])
     {
-        check::<RwRegister>(TransactionChecker::new(strong, has_lists), out, table);
+        check::<RwRegister>(TransactionChecker::new(strong.into(), has_lists), out, table);
         for (steps, _) in table.lines().filter_map(|line| line.trim().split_once(" => ")) {
             assert_eq!(
-                judge::<RwRegister>(TransactionChecker::new(weak, has_lists), out, steps),
+                judge::<RwRegister>(TransactionChecker::new(weak.into(), has_lists), out, steps),
                 "right"
             );
         }
@@ -207,7 +251,7 @@ fn transactions() {
         c1 txn r:1 -> r:1=7 => c1 reads 7 in key 1, which nobody has written
         c1 txn r:1,r:2 -> r:1 => misfit
         c1 txn w:1:7; c2 txn w:1:7 -> w:1:7 => undecided";
-    check::<RwRegister>(TransactionChecker::new(ReadUncommitted, true), out, never);
+    check::<RwRegister>(TransactionChecker::new(ReadUncommitted.into(), true), out, never);
 }
 
 #[test]

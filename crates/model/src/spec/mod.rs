@@ -37,6 +37,9 @@ pub trait Service: Clone + Default + Eq + Hash + Debug + 'static {
     const INFO: ServiceInfo;
     /// The names of the operations whose answers the checker of histories accepts unseen.
     const UNJUDGED: &'static [&'static str] = &[];
+    /// True if each call is a whole transaction on keys that start empty, as its statements describe it.
+    #[doc(hidden)]
+    const CALLS_ARE_TRANSACTIONS: bool = false;
     /// An operation with its arguments.
     type Op: Clone + Eq + Hash + Debug + 'static;
     /// The answer to an operation.

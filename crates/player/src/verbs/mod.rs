@@ -108,8 +108,9 @@ fn named_verb(scene: &Scene, session: &dyn Session, verb: &command::Verb) -> Ver
 /// The verb for a request or command that begins with `word`. It goes to the first client that is not
 /// waiting, or to the servers in turn. All statements of a transaction go to the same client.
 fn offered(scene: &Scene, session: &dyn Session, label: &str, word: &str) -> Verb {
+    let has_statements = session.promise().info().transactions && session.setup().code().is_none();
     let waits = |client: &NodeId| {
-        !session.promise().info().transactions
+        !has_statements
             && scene.last_call(*client).is_some_and(|call| call.outcome == Outcome::Open)
     };
     let (servers, turn) = (scene.names.servers, session.setup().script.len() as u32);
@@ -121,7 +122,7 @@ fn offered(scene: &Scene, session: &dyn Session, label: &str, word: &str) -> Ver
                 && words[0] == word
             {
                 let verb = Verb::new(label, doc, Some(action));
-                if session.promise().info().transactions {
+                if has_statements {
                     return Verb { object: format!("as {}", scene.cast.name(node)), ..verb };
                 }
                 return verb;

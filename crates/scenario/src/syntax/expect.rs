@@ -319,9 +319,10 @@ fn read_time_or_end(cursor: &mut Cursor<'_>) -> Read<Time> {
 /// Parses an expectation about the history. The allowed words depend on the protocol's promise.
 fn read_history(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<HistoryFact> {
     let transactions = known.entry.service.promise.info().transactions;
-    let models = Consistency::ALL.iter().filter(|info| info.transactions == transactions);
+    let has_both = known.entry.workload.is_some_and(|workload| workload.has_transactions);
+    let models = Consistency::ALL.iter().filter(|it| has_both || it.transactions == transactions);
     let models: Vec<(&str, Consistency)> = models.map(|info| (info.id, info.what)).collect();
-    let own: &[&str] = if transactions { &["not", "shows"] } else { &["not"] };
+    let own: &[&str] = if transactions || has_both { &["not", "shows"] } else { &["not"] };
     let words = [&words_of(&models, |(id, _)| id)[..], own].concat();
     if cursor.peek().is_none() {
         return Err(cursor.missing(&format!("a consistency model: {}", one_of(&words))));

@@ -1,6 +1,7 @@
 //! Prepares the clients' calls for the consistency checkers.
 
 use std::any::Any;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
@@ -8,12 +9,16 @@ use super::client::{CallRecord, Client, Ending};
 use crate::basics::chunks::Chunks;
 use crate::contract::linked::HistoryChecker;
 use crate::contract::protocol::Token;
+use interleave_check::isolation::{Status, Transaction};
 use interleave_check::turns::Work;
 use interleave_check::{
     self as check, History, Judgement, Limits, Outcome, explain, isolation, registers,
 };
-use interleave_model::spec::{Consensus, Consistency, KeyValue, Service};
+use interleave_model::spec::{Access, Consensus, Consistency, KeyValue, Service, Statement};
 use interleave_model::types::{NodeNames, Span, Time};
+
+/// A search through whole transactions gets this many states for each of them, beyond its limits.
+const STATES_PER_TRANSACTION: u64 = 256;
 
 /// The end of the faults of a cluster that has none now.
 #[derive(Clone, Copy)]
@@ -60,6 +65,10 @@ pub fn checker<S: Service>(_: HistoryChecker) -> Checker<S> {
         linked(&KEY_VALUE_CHECKER)
     } else if const { cfg!(page) && matches!(S::INFO.id.as_bytes(), b"consensus") } {
         linked(&CONSENSUS_CHECKER)
+    } else if const { S::CALLS_ARE_TRANSACTIONS } {
+        |clients, promise, names, _, limits| {
+            Box::pin(whole_transactions::<S>(clients, promise, names, limits))
+        }
     } else if const { !S::UNJUDGED.is_empty() && S::UNJUDGED.len() == S::INFO.ops.len() } {
         |_, promise, _, _, _| Box::pin(async move { left_to_properties(promise) })
     } else {
@@ -215,4 +224,67 @@ fn transactions<S: Service>(calls: &Sent<'_, S>, names: NodeNames) -> isolation:
         history.call(&client, statements, record.called_step, answered_at);
     }
     history
+}
+
+/// Checks calls that are a transaction each against an isolation level.
+async fn whole_transactions<S: Service>(
+    clients: Box<[Rc<Caller<S>>]>,
+    promise: Consistency,
+    names: NodeNames,
+    limits: Limits,
+) -> Judgement {
+    if !promise.info().transactions {
+        return left_to_properties(promise);
+    } else if !has_answer(&clients) {
+        return Judgement::without_answers(promise);
+    }
+    let mut history = isolation::History::new();
+    history.given_all(None);
+    for (place, call) in sent(&clients).into_iter().enumerate() {
+        history.add(whole_transaction(call, place, names));
+    }
+    if appends_twice(&history) {
+        let why =
+            "Undecided: an element is appended to a key twice, so a read does not tell its writer.";
+        return Judgement { explanation: vec![why.into()], ..Judgement::without_answers(promise) };
+    }
+
+    let more = STATES_PER_TRANSACTION * history.transactions().len() as u64;
+    let limits = Limits { states: limits.states.saturating_add(more) };
+    let mut checker = isolation::Checker::new(&history, &limits).await;
+    checker.decide(promise, &limits).await;
+    Judgement::of_transactions(&history, &checker.report(), promise)
+}
+
+fn whole_transaction<S: Service>(
+    (caller, call, record): (&Caller<S>, u64, &CallRecord),
+    place: usize,
+    names: NodeNames,
+) -> Transaction {
+    let (status, out, ended_at) = match outcome((caller, call, record)) {
+        Outcome::Done { out, at } => (Status::Committed, Some(out), Some(at)),
+        Outcome::Refused => (Status::Aborted, None, None),
+        Outcome::Unknown => (Status::Unknown, None, None),
+    };
+    let statements = caller.ops.get(call).map_or_else(Vec::new, |op| S::statements(op, out));
+    let accesses = Vec::from_iter(statements.into_iter().filter_map(|statement| match statement {
+        Statement::Access(access) => Some(access),
+        _ => None,
+    }));
+    Transaction {
+        session: names.name(caller.client.me()).into(),
+        began_at: record.called_step,
+        ended_at,
+        status,
+        calls: vec![place; accesses.len()],
+        accesses,
+        last_call: place,
+    }
+}
+
+fn appends_twice(history: &isolation::History) -> bool {
+    let mut appended = BTreeSet::new();
+    let mut accesses = history.transactions().iter().flat_map(|it| &it.accesses);
+    accesses
+        .any(|it| matches!(it, Access::Append { key, element } if !appended.insert((key, element))))
 }

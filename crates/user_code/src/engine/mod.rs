@@ -206,7 +206,7 @@ impl<W: Workload> Protocol for UserCode<W> {
     }
 
     fn promise(&self) -> Consistency {
-        if W::UNJUDGED.is_empty() { Consistency::Linearizable } else { Consistency::Eventual }
+        W::promise(&self.params)
     }
 
     fn warnings(params: &Params, round_trip: Time) -> Vec<String> {

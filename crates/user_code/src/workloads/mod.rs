@@ -1,6 +1,8 @@
 //! Each workload: its description, and its operations and answers as Maelstrom's bodies.
 
 mod counters;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod elle;
 mod kafka;
 mod key_pool;
 mod key_value;
@@ -16,13 +18,11 @@ use super::body::Body;
 use super::tables::Param;
 use interleave_check::workloads::Checker;
 use interleave_entry::Terms;
-use interleave_model::spec::Service;
+use interleave_model::spec::{Consistency, Service};
 use interleave_model::view::writing::is_hidden;
 use interleave_sim::info::{Info, Params};
 use interleave_sim::protocol::EarlierCalls;
 use interleave_sim::rng::Rng;
-#[cfg(not(target_arch = "wasm32"))]
-pub use transactions::consistency_of;
 
 /// The number of settings that all workloads have. Those of a single one follow them.
 const SHARED: usize = Param::INFOS.len();
@@ -40,6 +40,11 @@ pub trait Workload: Service {
     type Checker: Checker<Op = Self::Op, Out = Self::Out>;
 
     fn checker(params: &Params) -> Self::Checker;
+
+    /// What the history of a run is judged by. `Eventual` leaves all to the properties.
+    fn promise(_params: &Params) -> Consistency {
+        if Self::UNJUDGED.is_empty() { Consistency::Linearizable } else { Consistency::Eventual }
+    }
 
     /// The body of a request, if Maelstrom has that operation.
     fn request(op: &Self::Op) -> Option<Json>;

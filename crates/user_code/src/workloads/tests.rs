@@ -125,14 +125,6 @@ fn a_program_may_answer_what_maelstrom_lets_pass() {
     assert_eq!(read::<ListAppend>(r#""txn_ok", "txn": [["r", 1, null]]"#), ["1=[]"; 2]);
 }
 
-#[test]
-fn models_have_the_names_of_elle() {
-    assert_eq!(consistency_of("read-uncommitted"), Ok("read_uncommitted"));
-    assert_eq!(consistency_of("strong-serializable"), Ok("strict_serializable"));
-    assert_eq!(consistency_of("PL-2.99"), Ok("repeatable_read"));
-    assert!(consistency_of("cursor-stability").unwrap_err().contains("`cursor-stability` is not"));
-}
-
 const MAELSTROM: (&str, ParamValue) = ("inputs", ParamValue::Choice("maelstrom"));
 
 /// The words of so many random operations with Maelstrom's inputs.

@@ -8,7 +8,7 @@ use super::key_pool::KeyPool;
 use super::{SHARED, Workload, list};
 use crate::body::{Body, CONFLICT};
 use crate::tables::{INFO, params_with, properties};
-use interleave_check::workloads::TransactionChecker;
+use interleave_check::workloads::{IsolationModel, TransactionChecker};
 use interleave_entry::Terms;
 use interleave_model::spec::Consistency;
 use interleave_model::spec::workloads::{Performed, Step, Table};
@@ -17,28 +17,16 @@ use interleave_sim::keys::{Choice, Count};
 use interleave_sim::rng::Rng;
 
 const LENGTH_MAX: Count = Count::new("max_txn_length", SHARED + 2);
-const LEVEL: Choice<Consistency> = Choice::new(
-    "consistency",
-    SHARED + 3,
-    &[
-        "strict_serializable",
-        "serializable",
-        "snapshot_isolation",
-        "repeatable_read",
-        "monotonic_atomic_view",
-        "read_committed",
-        "read_uncommitted",
-    ],
-    &[
-        Consistency::StrictSerializable,
-        Consistency::Serializable,
-        Consistency::SnapshotIsolation,
-        Consistency::RepeatableRead,
-        Consistency::MonotonicAtomicView,
-        Consistency::ReadCommitted,
-        Consistency::ReadUncommitted,
-    ],
-);
+const MODEL: Choice<IsolationModel> =
+    Choice::new("consistency", SHARED + 3, &MODEL_WORDS, &IsolationModel::ALL);
+const MODEL_WORDS: [&str; IsolationModel::ALL.len()] = {
+    let (mut words, mut place) = ([""; IsolationModel::ALL.len()], 0);
+    while place < words.len() {
+        words[place] = IsolationModel::ALL[place].id;
+        place += 1;
+    }
+    words
+};
 
 const LISTS: Info = Info {
     id: "own_list_append",
@@ -48,7 +36,7 @@ const LISTS: Info = Info {
         KeyPool::KEY_COUNT,
         KeyPool::WRITES_MAX,
         ParamInfo::count(LENGTH_MAX.name, 4, 1..=32, "The most steps of a random transaction."),
-        ParamInfo::choice(LEVEL.name, LEVEL.words, "The isolation level that the code promises."),
+        ParamInfo::choice(MODEL.name, MODEL.words, "The isolation level that the code promises."),
     ]),
     properties: &properties::<5>(
         "Isolated",
@@ -63,25 +51,6 @@ const REGISTERS: Info = Info {
     summary: "Your code runs transactions that read and write keys.",
     ..LISTS
 };
-
-/// Returns the word of the setting `consistency` for a model as Elle names it.
-#[cfg(not(target_arch = "wasm32"))]
-pub fn consistency_of(elle_name: &str) -> Result<&'static str, String> {
-    let name = elle_name.trim().trim_start_matches(':').to_lowercase().replace('-', "_");
-    let word = match name.as_str() {
-        "strong_serializable" | "pl_ss" => "strict_serializable",
-        "conflict_serializable" | "pl_3" => "serializable",
-        "pl_si" => "snapshot_isolation",
-        "pl_2.99" => "repeatable_read",
-        "pl_2" => "read_committed",
-        "pl_1" => "read_uncommitted",
-        word => word,
-    };
-    LEVEL.words.iter().copied().find(|known| *known == word).ok_or_else(|| {
-        let known = LEVEL.words.join(", ").replace('_', "-");
-        format!("the consistency model `{elle_name}` is not supported; expected one of {known}")
-    })
-}
 
 impl<const HAS_LISTS: bool> Workload for Table<HAS_LISTS> {
     const NAME: &'static str = if HAS_LISTS { "txn-list-append" } else { "txn-rw-register" };
@@ -101,7 +70,11 @@ impl<const HAS_LISTS: bool> Workload for Table<HAS_LISTS> {
     type Checker = TransactionChecker;
 
     fn checker(params: &Params) -> TransactionChecker {
-        TransactionChecker::new(LEVEL.get(params), HAS_LISTS)
+        TransactionChecker::new(MODEL.get(params), HAS_LISTS)
+    }
+
+    fn promise(params: &Params) -> Consistency {
+        MODEL.get(params).level().unwrap_or(Consistency::Eventual)
     }
 
     fn request(steps: &Rc<[Step]>) -> Option<Json> {

@@ -1,11 +1,12 @@
-//! Transactions on lists or registers: no answer shows an anomaly that the isolation level forbids.
+//! Transactions on lists or registers: no answer shows an anomaly that their model forbids.
 //!
 //! [`crate::isolation`] judges a whole history at once, which is too slow to repeat after each of
 //! thousands of answers. This checker adds only what an answer tells. Like Elle (Kingsbury & Alvaro,
 //! VLDB 2020), it infers the order of versions and searches for none. So it can miss an anomaly among
-//! writes whose order nothing shows.
+//! writes whose order nothing shows, which is left to the other checker at the end of a run.
 
 mod graph;
+mod model;
 mod order;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,10 +14,9 @@ use std::rc::Rc;
 
 use super::shared_map::SharedMap;
 use super::{Anomaly, Call, Checker};
-use interleave_model::spec::Consistency::{
-    self, MonotonicAtomicView, ReadCommitted, StrictSerializable,
-};
 use interleave_model::spec::workloads::{Performed, Step};
+pub use model::IsolationModel;
+use model::{Anomalies, DIRTY_READS, FRACTURES, LONG_FORKS, LOST_UPDATES, Succession, VANISHINGS};
 use order::{Id, Order, Reason, Version};
 
 const AMBIGUOUS: &str =
@@ -35,6 +35,8 @@ pub struct TransactionChecker {
     lists: SharedMap<i64, Rc<[i64]>>,
     /// Each client's last transaction.
     last: BTreeMap<Rc<str>, Id>,
+    /// The version of each key that a client has last read or written, if sessions matter.
+    sessions: SharedMap<(Rc<str>, i64), Version>,
     /// Counts beginnings and answers.
     position: u64,
     /// The verdict on all further answers, once nothing can be inferred any more.
@@ -129,14 +131,15 @@ impl Checker for TransactionChecker {
 }
 
 impl TransactionChecker {
-    pub fn new(level: Consistency, has_lists: bool) -> TransactionChecker {
+    pub fn new(model: IsolationModel, has_lists: bool) -> TransactionChecker {
         TransactionChecker {
             has_lists,
-            order: Order::new(level),
+            order: Order::new(model),
             transactions: SharedMap::default(),
             versions: SharedMap::default(),
             lists: SharedMap::default(),
             last: BTreeMap::new(),
+            sessions: SharedMap::default(),
             position: 0,
             closed: None,
         }
@@ -158,7 +161,7 @@ impl TransactionChecker {
     /// Records that a transaction has taken effect. Its writes come after all that is listed without them.
     fn commit(&mut self, id: Id, status: Status) -> Finding {
         let before = std::mem::replace(&mut self.transactions[id].status, status);
-        if before != Status::Open || !self.promises(ReadCommitted) {
+        if before != Status::Open || !self.forbids(DIRTY_READS) {
             return Ok(());
         }
         for version in writes(&self.transactions[id].steps.clone()) {
@@ -183,7 +186,7 @@ impl TransactionChecker {
         let own =
             Vec::from_iter(before.iter().filter(|it| it.key == key).filter_map(|it| it.written));
         let visible = &own[if self.has_lists { 0 } else { own.len().saturating_sub(1) }..];
-        if self.promises(MonotonicAtomicView) && !found.ends_with(visible) {
+        if self.forbids(VANISHINGS) && !found.ends_with(visible) {
             let written = Version { key, value: own.last().copied() };
             let client = self.order.client(id);
             return Err(format!("{client} writes {written}, but then reads something else there"));
@@ -196,7 +199,7 @@ impl TransactionChecker {
         }
 
         let writer = self.see(id, source)?;
-        if let Some(writer) = writer.filter(|_| self.promises(ReadCommitted)) {
+        if let Some(writer) = writer.filter(|_| self.forbids(DIRTY_READS)) {
             if writer == id {
                 return self.wrong_read(id, source, " before the same transaction writes it");
             } else if !self.is_final(source) {
@@ -206,7 +209,7 @@ impl TransactionChecker {
             }
             self.order.require(writer, id, Reason::Reads(source))?;
         }
-        if self.order.has_stable_reads() {
+        if self.forbids(LOST_UPDATES) {
             self.versions[source].readers.push(id);
             self.versions[source].later.clone().into_iter().try_for_each(|it| self.miss(id, it))?;
         }
@@ -229,7 +232,7 @@ impl TransactionChecker {
             }
         }
         match known.get(common) {
-            Some(other) if self.promises(ReadCommitted) => {
+            Some(other) if self.forbids(DIRTY_READS) => {
                 let why = format!(" at the place where an earlier read has {other}");
                 return self.wrong_read(id, after(common + 1), &why);
             }
@@ -249,7 +252,7 @@ impl TransactionChecker {
         let Some(&Facts { writer, .. }) = self.versions.get(&version) else {
             return self.wrong_read(reader, version, ", which nobody has written");
         };
-        let must_commit = writer.filter(|_| self.promises(ReadCommitted));
+        let must_commit = writer.filter(|_| self.forbids(DIRTY_READS));
         match must_commit.map(|id| (id, self.transactions[id].status)) {
             Some((id, Status::Open)) => self.commit(id, Status::Seen(reader, version))?,
             Some((id, Status::Refused)) => {
@@ -264,12 +267,12 @@ impl TransactionChecker {
 
     /// Who has seen one write of a transaction finds nothing older than its other writes.
     fn infer_from_atomicity(&mut self, id: Id, sources: &[Version]) -> Finding {
-        if !self.promises(MonotonicAtomicView) {
+        if !self.forbids(VANISHINGS | FRACTURES) {
             return Ok(());
         }
         for (place, &seen) in sources.iter().enumerate() {
             let Some(writer) = self.versions[seen].writer else { continue };
-            for &found in &sources[if self.order.has_stable_reads() { 0 } else { place }..] {
+            for &found in &sources[if self.forbids(FRACTURES) { 0 } else { place }..] {
                 let Some(written) = self.last_write(writer, found.key) else { continue };
                 if found.value.is_none() {
                     let why = format!(", but misses {written} of the same transaction");
@@ -281,20 +284,39 @@ impl TransactionChecker {
         Ok(())
     }
 
-    /// A write comes after what its transaction has read. In real time, both also come after the
-    /// versions that answers had shown when it began.
+    /// A write comes after what its transaction has read. With snapshots, both also come after what
+    /// the transactions before it in its session or in real time have shown.
     fn infer_for_registers(&mut self, id: Id, sources: &[Version]) -> Finding {
         for &source in sources {
             if let Some(written) = self.last_write(id, source.key) {
                 self.precede(source, written)?;
             }
         }
-        if !self.promises(StrictSerializable) {
+        if !self.forbids(LONG_FORKS) {
             return Ok(());
         }
         let written = writes(&self.transactions[id].steps).filter(|it| self.is_final(*it));
+        let shown = Vec::from_iter(sources.iter().copied().chain(written));
+        match self.order.model.succession {
+            Succession::None => Ok(()),
+            Succession::Session => self.infer_from_session(id, &shown),
+            Succession::RealTime => self.infer_from_real_time(id, &shown),
+        }
+    }
+
+    fn infer_from_session(&mut self, id: Id, versions: &[Version]) -> Finding {
+        let client = Rc::<str>::from(self.order.client(id));
+        for &shown in versions {
+            if let Some(earlier) = self.sessions.insert((client.clone(), shown.key), shown) {
+                self.precede(earlier, shown)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn infer_from_real_time(&mut self, id: Id, versions: &[Version]) -> Finding {
         let is_past = |at: Option<u64>| at.is_some_and(|at| at < id);
-        for shown in Vec::from_iter(sources.iter().copied().chain(written)) {
+        for &shown in versions {
             let latest =
                 self.versions_of(shown.key, |it| is_past(it.shown_at) && !is_past(it.replaced_at));
             for earlier in latest.into_iter().filter(|it| *it != shown) {
@@ -334,8 +356,8 @@ impl TransactionChecker {
         Err(format!("{} reads {version}{why}", self.order.client(reader)))
     }
 
-    fn promises(&self, level: Consistency) -> bool {
-        self.order.level.includes(level)
+    fn forbids(&self, anomalies: Anomalies) -> bool {
+        self.order.model.forbids(anomalies)
     }
 
     fn list(&self, key: i64) -> Rc<[i64]> {

@@ -1,15 +1,19 @@
-//! Which transactions have to come before which, as far as an isolation level cares.
+//! Which transactions have to come before which, as far as an isolation model cares.
 //!
-//! The graph has a cycle exactly if Adya's has one that the level forbids. With snapshots, a
+//! The graph has a cycle exactly if Adya's has one that the model forbids. With snapshots, a
 //! transaction is two nodes, so that no path has two antidependencies in a row. Real time is a chain
-//! with a node for each answer.
+//! with a node for each answer. Where only cycles with a single antidependency are forbidden, the
+//! antidependencies are detours of the graph.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
 use super::graph::Graph;
+use super::model::{
+    DIRTY_READS, IsolationModel, LONG_FORKS, READ_SKEW, Succession, WRITE_CYCLES, WRITE_SKEW,
+};
 use crate::workloads::shared_map::SharedMap;
-use interleave_model::spec::Consistency;
 
 /// The most dependencies that a finding spells out.
 const TOLD_MAX: usize = 4;
@@ -41,12 +45,14 @@ pub enum Reason {
 
 #[derive(Clone)]
 pub struct Order {
-    pub level: Consistency,
+    pub model: IsolationModel,
     /// A label names the later transaction.
     graph: Graph<(Id, Reason)>,
     members: SharedMap<Id, Member>,
     /// The node of the latest answer.
     present: Option<u32>,
+    /// The commit of each client's last transaction with an answer, if sessions matter.
+    sessions: BTreeMap<Rc<str>, u32>,
 }
 
 #[derive(Clone)]
@@ -59,13 +65,14 @@ struct Member {
 }
 
 impl Order {
-    pub fn new(level: Consistency) -> Order {
-        Order { level, graph: Graph::new(), members: SharedMap::default(), present: None }
-    }
-
-    /// Returns true if all reads of a transaction have to see the same moment.
-    pub fn has_stable_reads(&self) -> bool {
-        !Consistency::MonotonicAtomicView.includes(self.level)
+    pub fn new(model: IsolationModel) -> Order {
+        Order {
+            model,
+            graph: Graph::new(),
+            members: SharedMap::default(),
+            present: None,
+            sessions: BTreeMap::new(),
+        }
     }
 
     pub fn client(&self, id: Id) -> &str {
@@ -74,23 +81,31 @@ impl Order {
 
     pub fn begin(&mut self, id: Id, client: &str, writes: bool) {
         let commit = self.graph.add_node(writes);
-        let has_snapshot = self.level == Consistency::SnapshotIsolation;
+        let has_snapshot = self.model.forbids(LONG_FORKS) && !self.model.forbids(WRITE_SKEW);
         let snapshot = if has_snapshot { self.graph.add_node(false) } else { commit };
         if has_snapshot {
             self.attach(snapshot, commit, None);
-        } else if let Some(present) = self.present {
-            self.attach(present, commit, Some((id, Reason::BeginsLater)));
         }
-        let waiting = (self.level == Consistency::ReadUncommitted).then(Vec::new);
+        if let Some(earlier) = self.present.or_else(|| self.sessions.get(client).copied()) {
+            self.attach(earlier, snapshot, Some((id, Reason::BeginsLater)));
+        }
+        let waiting = (!self.model.forbids(DIRTY_READS)).then(Vec::new);
         self.members.insert(id, Member { client: client.into(), snapshot, commit, waiting });
     }
 
     /// Records that a transaction has its answer.
     pub fn end(&mut self, id: Id) -> Result<(), String> {
-        if self.level == Consistency::StrictSerializable {
-            let now = self.graph.add_node(true);
-            for earlier in self.present.replace(now).into_iter().chain([self.members[id].commit]) {
-                self.attach(earlier, now, None);
+        let Member { ref client, commit, .. } = self.members[id];
+        match self.model.succession {
+            Succession::None => {}
+            Succession::Session => {
+                self.sessions.insert(client.clone(), commit);
+            }
+            Succession::RealTime => {
+                let now = self.graph.add_node(true);
+                for earlier in self.present.replace(now).into_iter().chain([commit]) {
+                    self.attach(earlier, now, None);
+                }
             }
         }
         let waiting = self.members[id].waiting.take().unwrap_or_default();
@@ -99,7 +114,7 @@ impl Order {
 
     /// Puts one transaction before another. The error tells the cycle that this closes.
     pub fn require(&mut self, from: Id, to: Id, reason: Reason) -> Result<(), String> {
-        if from == to {
+        if from == to || !self.model.forbids(WRITE_CYCLES) {
             return Ok(());
         }
         let open = [from, to].into_iter().find(|id| self.members[*id].waiting.is_some());
@@ -112,10 +127,17 @@ impl Order {
             Reason::IsMissed(_) => (earlier.snapshot, later.commit),
             _ => (earlier.commit, later.snapshot),
         };
-        self.graph.add_edge(tail, head, Some((to, reason))).map_err(|cycle| self.tell(from, &cycle))
+        let label = (to, reason);
+        let added = match reason {
+            _ if self.model.forbids(LONG_FORKS) => self.graph.add_edge(tail, head, Some(label)),
+            Reason::IsMissed(_) if !self.model.forbids(READ_SKEW) => Ok(()),
+            Reason::IsMissed(_) => self.graph.add_detour(tail, head, label),
+            _ => self.graph.add_edge(tail, head, Some(label)),
+        };
+        added.map_err(|cycle| self.tell(from, &cycle))
     }
 
-    /// Adds an edge to a node that has none of its own yet.
+    /// Adds an edge to a new node, from which no path leads to an older one.
     fn attach(&mut self, from: u32, new: u32, label: Option<(Id, Reason)>) {
         assert!(self.graph.add_edge(from, new, label).is_ok(), "a new node is on no cycle");
     }
@@ -139,7 +161,7 @@ impl Order {
         if cycle.len() > TOLD_MAX {
             told.push(format!("so on in a circle of {} transactions", cycle.len()));
         }
-        let title = self.level.info().title;
+        let title = self.model.id.replace('_', " ");
         format!("{}, although {}, which is not {title}", told[0], told[1..].join(" and "))
     }
 }

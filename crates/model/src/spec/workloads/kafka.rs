@@ -1,10 +1,14 @@
 //! Logs in the style of Kafka: each key has messages at rising offsets, and a committed offset.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::{LISTED, NUMBERS, RANDOM_VALUES, joined, number};
 use crate::spec::{Consistency, OpError, OpInfo, Service, ServiceInfo, Shortcut, fill};
+
+/// Commas or spaces separate the keys of a poll. This many numbers with offsets fit into a word of a
+/// scenario.
+const KEYS_PER_WORD: usize = 16;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Kafka {
@@ -84,20 +88,25 @@ impl Service for Kafka {
     }
 
     fn parse(words: &[&str]) -> Result<KafkaOp, OpError> {
+        if let ["poll", keys @ ..] = words {
+            return offsets(keys).map(KafkaOp::Poll);
+        }
         let place = Self::INFO.find(words)?;
         let parts = words[1].split(',');
         Ok(match place {
-            0 => KafkaOp::Send(key(words[1])?, number(words[2], 2, NUMBERS)?),
-            1 => KafkaOp::Poll(offsets(words[1])?),
-            2 => KafkaOp::Commit(offsets(words[1])?),
-            _ => KafkaOp::List(parts.map(key).collect::<Result<_, _>>()?),
+            0 => KafkaOp::Send(key(words[1], 1)?, number(words[2], 2, NUMBERS)?),
+            2 => KafkaOp::Commit(offsets(&words[1..])?),
+            _ => KafkaOp::List(parts.map(|part| key(part, 1)).collect::<Result<_, _>>()?),
         })
     }
 
     fn print_op(op: &KafkaOp) -> String {
         match op {
             KafkaOp::Send(key, message) => format!("send {key} {message}"),
-            KafkaOp::Poll(offsets) => format!("poll {}", print_offsets(offsets)),
+            KafkaOp::Poll(offsets) => {
+                let words = offsets.chunks(KEYS_PER_WORD).map(print_offsets);
+                joined(["poll".to_string()].into_iter().chain(words), " ")
+            }
             KafkaOp::Commit(offsets) => format!("commit {}", print_offsets(offsets)),
             KafkaOp::List(keys) => format!("list {}", keys.join(",")),
         }
@@ -151,29 +160,34 @@ impl Service for Kafka {
     }
 }
 
-fn key(word: &str) -> Result<Rc<str>, OpError> {
-    if word.is_empty() || word.contains([',', ':']) {
-        return Err(OpError { word: 1, message: "expected a key without `,` and `:`".to_string() });
+fn key(text: &str, word: usize) -> Result<Rc<str>, OpError> {
+    if text.is_empty() || text.contains([',', ':']) {
+        return Err(OpError { word, message: "expected a key without `,` and `:`".to_string() });
     }
-    Ok(word.into())
+    Ok(text.into())
 }
 
-fn offsets(word: &str) -> Result<Offsets, OpError> {
-    let mut all = Vec::new();
-    for part in word.split(',') {
-        let (name, offset) = match part.split_once(':') {
-            Some((name, offset)) => (key(name)?, Some(number(offset, 1, 0..=i64::MAX)?)),
-            None => (key(part)?, None),
-        };
-        if all.iter().any(|(known, _)| *known == name) {
-            return Err(OpError { word: 1, message: format!("`{name}` is named twice") });
+/// Reads the words after the name of an operation.
+fn offsets(words: &[&str]) -> Result<Offsets, OpError> {
+    let (mut all, mut known) = (Vec::new(), BTreeSet::new());
+    for (word, text) in (1..).zip(words) {
+        for part in text.split(',') {
+            let (name, offset) = match part.split_once(':') {
+                Some((name, offset)) => {
+                    (key(name, word)?, Some(number(offset, word, 0..=i64::MAX)?))
+                }
+                None => (key(part, word)?, None),
+            };
+            if !known.insert(name.clone()) {
+                return Err(OpError { word, message: format!("`{name}` is named twice") });
+            }
+            all.push((name, offset));
         }
-        all.push((name, offset));
     }
     Ok(all.into())
 }
 
-fn print_offsets(offsets: &Offsets) -> String {
+fn print_offsets(offsets: &[(Rc<str>, Option<i64>)]) -> String {
     let parts = offsets.iter().map(|(key, offset)| match offset {
         Some(offset) => format!("{key}:{offset}"),
         None => key.to_string(),

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::{NUMBERS, RANDOM_VALUES, joined, number};
-use crate::spec::{Consistency, OpError, OpInfo, Service, ServiceInfo, Shortcut, fill};
+use crate::spec::{
+    Access, Consistency, Found, OpError, OpInfo, Service, ServiceInfo, Shortcut, Statement, fill,
+};
 
 /// Commas or spaces separate the steps. This many always fit into a word of a scenario.
 const STEPS_PER_WORD: usize = 6;
@@ -47,6 +49,7 @@ impl<const HAS_LISTS: bool> Service for Table<HAS_LISTS> {
         }],
     };
     const UNJUDGED: &'static [&'static str] = &["txn"];
+    const CALLS_ARE_TRANSACTIONS: bool = true;
     type Op = Rc<[Step]>;
     type Out = Performed;
 
@@ -107,9 +110,34 @@ impl<const HAS_LISTS: bool> Service for Table<HAS_LISTS> {
     fn part(_: &Rc<[Step]>) -> Option<&str> {
         None
     }
+
+    fn statements(steps: &Rc<[Step]>, out: Option<&Performed>) -> Vec<Statement> {
+        let statement = |(place, step): (usize, &Step)| {
+            let found = out.and_then(|out| out.get(place)).filter(|(done, _)| done == step);
+            Statement::Access(step.access(found.map(|(_, values)| &values[..]), HAS_LISTS))
+        };
+        steps.iter().enumerate().map(statement).collect()
+    }
 }
 
 impl Step {
+    /// `found` are the values that a read has found, if that is known.
+    fn access(self, found: Option<&[i64]>, has_lists: bool) -> Access {
+        let text = |number: &i64| Rc::<str>::from(number.to_string());
+        let key = text(&self.key);
+        match (self.written.as_ref().map(text), found) {
+            (Some(element), _) if has_lists => Access::Append { key, element },
+            (value @ Some(_), _) => Access::Write { key, value, version: None },
+            (None, None) => Access::Read { key, found: Found::Unknown },
+            (None, Some(list)) if has_lists => {
+                Access::Read { key, found: Found::List(list.iter().map(text).collect()) }
+            }
+            (None, Some(value)) => {
+                Access::Read { key, found: Found::Value(value.first().map(text)) }
+            }
+        }
+    }
+
     fn parse(text: &str, word: usize, write: &str) -> Result<Step, OpError> {
         let (key, written) = match Vec::from_iter(text.split(':'))[..] {
             ["r", key] => (key, None),
