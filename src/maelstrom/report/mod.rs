@@ -150,7 +150,9 @@ impl Report<'_> {
             Outcome::Unknown { at } => (Some("hint"), "outcome unknown".to_string(), Some(*at)),
             Outcome::Open => (Some("hint"), "still waiting".to_string(), None),
         };
-        let is_wrong = self.tested.violation.as_ref().is_some_and(|it| Some(it.at) == end);
+        // What only the whole history shows belongs to no single call.
+        let violation = self.tested.violation.as_ref().filter(|_| self.story.failed_at.is_some());
+        let is_wrong = violation.is_some_and(|it| Some(it.at) == end);
         html! {
             tr class=[is_wrong.then_some("wrong").or(class)] {
                 (self.time(call.called_step, call.called_at))

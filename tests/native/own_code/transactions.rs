@@ -48,6 +48,18 @@ fn an_element_that_is_appended_twice_proves_nothing() {
     assert!(matches!(finish(search_transactions(&*session)), Searched::Nothing));
 }
 
+/// More transactions turn 1 into 2 than back, which only a search through all their orders shows.
+#[test]
+fn a_search_may_give_up() {
+    let flip = |key| format!("at 0s c1 txn r:0,w:0:{},w:{key}:1", if key <= 17 { 2 } else { 1 });
+    let flips = Vec::from_iter((1..=30).map(flip)).join("; ");
+    let lines = format!(
+        "own_rw_register nodes=1 consistency=serializable; at 0s c1 txn w:0:1; {flips}; until 5s"
+    );
+    let session = play(&lines, &reading("...Array(17).fill(1), ...Array(13).fill(2)"));
+    assert!(matches!(finish(search_transactions(&*session)), Searched::GaveUp));
+}
+
 /// The nodes never hear of each other's appends. Where dirty reads are allowed, no single answer proves that.
 #[test]
 fn the_fuzzer_shrinks_what_only_the_search_finds_and_check_finds_it_again() {
