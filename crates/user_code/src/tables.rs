@@ -23,8 +23,8 @@ interleave_sim::params! {
         MESSAGES: Count = "messages" { default: 1_000, bounds: 0..=100_000 },
         /// Whether the last node runs no code, and is `lin-kv`, `seq-kv`, `lww-kv` and `lin-tso` instead.
         SERVICES: Flag = "services" { default: false },
-        /// Whether the code stops at slips that JavaScript lets pass, such as `NaN` in a message, and
-        /// whether its `console.assert` counts.
+        /// Whether the code stops at slips that JavaScript lets pass, such as `NaN` in a message,
+        /// whether its `console.assert` counts, and whether transactions get a search at the end.
         STRICT: Flag = "strict" { default: true },
         /// With `maelstrom`, random requests, error codes, the services and the starts of the nodes are as
         /// in Maelstrom.

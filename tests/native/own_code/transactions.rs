@@ -34,6 +34,8 @@ fn only_the_search_refutes_a_read_from_before_a_chain_of_causes() {
         panic!("the search finds nothing");
     };
     assert!(violation.because.starts_with("Not serializable"), "{}", violation.because);
+    let lenient = play(&CHAIN.replace("nodes=1", "nodes=1 strict=off"), &stale);
+    assert!(matches!(finish(search_transactions(&*lenient)), Searched::Nothing));
 
     for (code, expected) in [(stale, "not serializable"), (fresh, "strict_serializable")] {
         let scenario = read(&text(&format!("{CHAIN}; expect history {expected}"), &code));

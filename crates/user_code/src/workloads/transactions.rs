@@ -7,7 +7,7 @@ use serde_json::{Value as Json, json};
 use super::key_pool::KeyPool;
 use super::{SHARED, Workload, list};
 use crate::body::{Body, CONFLICT};
-use crate::tables::{INFO, params_with, properties};
+use crate::tables::{INFO, Param, params_with, properties};
 use interleave_check::workloads::{IsolationModel, TransactionChecker};
 use interleave_entry::Terms;
 use interleave_model::spec::Consistency;
@@ -73,8 +73,10 @@ impl<const HAS_LISTS: bool> Workload for Table<HAS_LISTS> {
         TransactionChecker::new(MODEL.get(params), HAS_LISTS)
     }
 
+    /// Stored tasks were solved without the search through the whole history.
     fn promise(params: &Params) -> Consistency {
-        MODEL.get(params).level().unwrap_or(Consistency::Eventual)
+        let level = MODEL.get(params).level().filter(|_| Param::STRICT.get(params));
+        level.unwrap_or(Consistency::Eventual)
     }
 
     fn request(steps: &Rc<[Step]>) -> Option<Json> {
