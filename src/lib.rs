@@ -81,6 +81,9 @@ mod parallel;
 mod raster;
 
 #[cfg(not(target_arch = "wasm32"))]
+mod interrupt;
+
+#[cfg(not(target_arch = "wasm32"))]
 mod maelstrom;
 
 mod reference;

@@ -76,7 +76,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     for (name, why) in &found {
         let checked = match why {
             Some(why) => Err(vec![format!("{name}: {why}")]),
-            None => check(name),
+            None => check(name, &progress),
         };
         match &checked {
             Ok(Checked::Scenario(played)) => failed += usize::from(!played.report.passed()),
@@ -123,11 +123,11 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     })
 }
 
-fn check(name: &str) -> Result<Checked, Vec<String>> {
+fn check(name: &str, progress: &Progress) -> Result<Checked, Vec<String>> {
     let input = match input::load_any(name)? {
         Loaded::Scenario(input) => input,
-        Loaded::Lesson(text) => return Ok(Checked::Lesson(lesson::check(&text))),
-        Loaded::Course(text) => return Ok(Checked::Course(course::check(&text))),
+        Loaded::Lesson(text) => return Ok(Checked::Lesson(lesson::check(&text, Some(progress)))),
+        Loaded::Course(text) => return Ok(Checked::Course(course::check(&text, Some(progress)))),
     };
     let scenario = &input.scenario;
     let reports = run::run_lanes(scenario).map_err(|error| vec![format!("{name}: {error}")])?;

@@ -5,6 +5,7 @@ use std::path::Path;
 use serde_json::{Value, json};
 
 use super::input::{self, Loaded};
+use super::progress::Progress;
 use super::{Out, lesson};
 use crate::lesson::course::{self, Course, Reading, link};
 use crate::lesson::library::TEXTS;
@@ -34,16 +35,22 @@ pub fn load(word: &str) -> Option<Result<Course, String>> {
     }
 }
 
-/// Reads a course, and plays its own lessons.
-pub fn check(text: &str) -> Checked {
+/// Reads a course, and plays its own lessons. With a `progress`, it also tests the code of their tasks.
+pub fn check(text: &str, progress: Option<&Progress>) -> Checked {
     let Reading { course, is_refused } = Reading::of(text, TEXTS);
-    let (problems, lessons) = (course.review(), (!is_refused).then_some(course.lessons.len()));
+    let mut problems = Vec::new();
+    for (place, step) in course.own_steps() {
+        let found = lesson::review_step(&course.lessons[place], step, progress);
+        problems.extend(found.into_iter().map(|problem| course.locate(place, problem)));
+    }
+    let problems = course.with_advice(problems);
+    let lessons = (!is_refused).then_some(course.lessons.len());
     Checked { played: lesson::Checked { problems, steps: None }, lessons }
 }
 
 /// Returns the link of a course that has no errors. Prints all errors but the last, which it returns.
 pub fn link(word: &str, text: &str) -> Result<String, String> {
-    match check(text) {
+    match check(text, None) {
         checked if checked.passed() => {
             link::encode(text).map_err(|error| format!("{}: {error}", lesson::name(word)))
         }

@@ -113,6 +113,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let usual = if options.long || options.progress { fuzz::LONG_SEEDS } else { fuzz::SEEDS };
     let seeds = options.seeds.unwrap_or(usual);
     let progress = Progress::bar("", seeds.saturating_mul(entries.len() as u64), "seeds");
+    progress.log_without_terminal();
     for entry in entries {
         let campaign = Campaign::run(entry, &options, flaw, seeds, &progress)?;
         bad |= campaign.counterexample.is_some();

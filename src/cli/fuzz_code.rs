@@ -1,8 +1,6 @@
 //! `interleave fuzz` for the user's own code.
 
 use std::cell::Cell;
-use std::pin::pin;
-use std::task::Poll;
 
 use clap::Args;
 use serde_json::{Value, json};
@@ -10,14 +8,14 @@ use serde_json::{Value, json};
 use super::progress::Progress;
 use super::values::with_nearest;
 use super::{Out, Verdict, input, remark};
-use crate::check::turns::turn;
 use crate::fuzz::as_counterexample;
-use crate::fuzz::user_code::{self, Outcome, Plan, Stage};
-use crate::protocols;
+use crate::fuzz::shrink::Shrinking;
+use crate::fuzz::user_code::{self, Explanation, Failure, Plan, Stage};
 use crate::protocols::blocks::phrases::counted;
 use crate::scenario::diagnostic::{one_of, words_of};
 use crate::scenario::limits::MAX_TEXT;
 use crate::scenario::{Document, FullScenario, encoding, parse_full};
+use crate::{interrupt, protocols};
 
 #[derive(Args)]
 #[command(next_help_heading = "Your own code")]
@@ -36,6 +34,14 @@ impl Options {
     pub fn is_used(&self) -> bool {
         self.code.is_some() || !self.faults.is_empty()
     }
+}
+
+/// What the runs have found.
+struct Outcome {
+    cost: Vec<(String, String)>,
+    failure: Option<Failure>,
+    /// True if Ctrl-C has ended them.
+    is_stopped: bool,
 }
 
 fn stage(word: &str) -> Result<Stage, String> {
@@ -61,13 +67,21 @@ pub fn run(
     let (progress, runs) = (Cell::default(), u64::from(plan.runs));
     let done = |it: user_code::Progress| it.survived as u64 * runs + u64::from(it.runs);
     let bar = Progress::bar("Fuzzing", plan.stages.len() as u64 * runs, "runs");
-    let mut work = pin!(user_code::run(&scenario, &plan, &progress));
-    let outcome = loop {
-        match turn(work.as_mut()) {
-            Poll::Ready(outcome) => break outcome?,
-            Poll::Pending => bar.reach(done(progress.get())),
+    bar.log_without_terminal();
+    let shrinking = Shrinking::default();
+    let work = user_code::run_watched(&scenario, &plan, &progress, &shrinking);
+    let end = interrupt::finish_or_stop(work, || {
+        bar.reach(done(progress.get()));
+        shrinking.words().inspect(|it| bar.describe(|| format!("Shrinking a failure: {it}")));
+    });
+    let outcome = match end.transpose()? {
+        Some(it) => Outcome { cost: it.cost, failure: it.failure, is_stopped: false },
+        None => {
+            let failure = Failure::so_far(&shrinking).map(Failure::explained);
+            Outcome { cost: Vec::new(), failure, is_stopped: true }
         }
     };
+    drop(bar);
 
     let progress = progress.get();
     if json {
@@ -79,6 +93,8 @@ pub fn run(
                 "broken": failure.violation.kind.name(failure.scenario.entry.info),
                 "at_us": failure.violation.at,
                 "because": failure.sentence,
+                "cause": failure.explanation.cause.as_ref().map(|it| &it.sentence),
+                "cause_at_us": failure.explanation.cause.as_ref().map(|it| it.at),
                 "actions": failure.scenario.setup.script.len(),
                 "scenario": as_counterexample(&failure.scenario, &failure.violation).to_text(),
             })
@@ -91,11 +107,16 @@ pub fn run(
             "survived": survived,
             "cost": Value::from_iter(outcome.cost.clone()),
             "counterexample": found,
+            "stopped": outcome.is_stopped,
         }]));
     } else {
         print(&outcome, &plan, progress, out);
     }
-    Ok(if outcome.failure.is_some() { Verdict::Bad } else { Verdict::Good })
+    Ok(match outcome.failure {
+        _ if outcome.is_stopped => Verdict::Interrupted,
+        Some(_) => Verdict::Bad,
+        None => Verdict::Good,
+    })
 }
 
 /// Loads a scenario or the example of a workload, with the code of a file.
@@ -130,15 +151,23 @@ fn print(outcome: &Outcome, plan: &Plan, progress: user_code::Progress, out: &mu
         lines.push(format!("{} client histories were too complex to check", progress.undecided));
     }
     let Some(failure) = &outcome.failure else {
+        if let Some(stage) = plan.stages.get(progress.survived).filter(|_| outcome.is_stopped) {
+            let runs = counted(progress.runs.into(), "run");
+            lines.push(format!("{}: survives {runs}; stopped", stage.title()));
+        }
         return lines.into_iter().for_each(|line| out.line(line));
     };
     lines.push(format!("{}: run {} fails", plan.stages[progress.survived].title(), progress.runs));
     lines.push(failure.sentence.clone());
-    lines.extend(failure.mishaps().iter().map(|mishap| match mishap.line {
+    let Explanation { cause, others, .. } = &failure.explanation;
+    lines.extend(cause.iter().chain(others).map(|mishap| match mishap.line {
         Some(line) => format!("  {} Line {line} sent it.", mishap.sentence),
         None => format!("  {}", mishap.sentence),
     }));
     lines.push(failure.shrunk.clone());
+    if outcome.is_stopped {
+        lines.push("Shrinking was stopped, so a smaller run may fail too.".to_string());
+    }
     lines.iter().for_each(|line| out.line(format!("# {line}")));
     out.text(&as_counterexample(&failure.scenario, &failure.violation).to_text());
 }

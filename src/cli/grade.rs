@@ -54,8 +54,8 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         None => vec![Rc::new(lesson::load(&options.lesson)?)],
     };
     let mut book = Gradebook::with_first_seed(&lessons, options.first)?;
-    if options.first.is_some() && !lessons.iter().flat_map(|it| &it.steps).any(Step::has_code_task)
-    {
+    let has_code = lessons.iter().flat_map(|it| &it.steps).any(Step::has_code_task);
+    if options.first.is_some() && !has_code {
         remark("warning: `--first` has no effect without a code task");
     }
     for lesson in &lessons {
@@ -74,10 +74,15 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     }
 
     let progress = Progress::bar("Grading", sources.len() as u64, "files");
+    if has_code {
+        progress.log_without_terminal();
+    }
     for source in sources {
         source.deliver(|delivery| {
             book.receive(delivery);
-            while book.step() {}
+            while book.step() {
+                progress.describe(|| format!("Grading hand-in {}", book.rows().len() + 1));
+            }
         });
         progress.advance();
     }

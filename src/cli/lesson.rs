@@ -1,11 +1,17 @@
 //! Lessons as arguments of commands.
 
+use std::cell::Cell;
 use std::path::Path;
+use std::pin::pin;
+use std::task::Poll;
 
 use serde_json::{Value, json};
 
 use super::Out;
 use super::input::{self, Loaded};
+use super::progress::Progress;
+use crate::check::turns::turn;
+use crate::lesson::code::CodeTask;
 use crate::lesson::read::{BYTES_MAX, Reading, is_lesson, read_full};
 use crate::lesson::review::Problem;
 use crate::lesson::{FullLesson, course, library, link, own};
@@ -69,16 +75,39 @@ pub fn is_file(path: &Path) -> bool {
         })
 }
 
-/// Reads and plays a lesson.
-pub fn check(markdown: &str) -> Checked {
+/// Reads and plays a lesson. With a `progress`, it also tests the code of its tasks.
+pub fn check(markdown: &str, progress: Option<&Progress>) -> Checked {
     let Reading { lesson, refusal } = own::reading(markdown);
-    Checked { problems: lesson.review(), steps: refusal.is_none().then_some(lesson.steps.len()) }
+    let steps = (0..lesson.steps.len()).flat_map(|step| review_step(&lesson, step, progress));
+    let problems = lesson.with_advice(steps.collect());
+    Checked { problems, steps: refusal.is_none().then_some(lesson.steps.len()) }
+}
+
+/// The same for one step. Testing its code may take minutes.
+pub fn review_step(lesson: &FullLesson, place: usize, progress: Option<&Progress>) -> Vec<Problem> {
+    let (step, problems) = (&lesson.steps[place], lesson.review_step(place));
+    let Some((progress, task)) = progress.zip(CodeTask::of(step)) else { return problems };
+    progress.log_without_terminal();
+    let runs = Cell::default();
+    let mut work = pin!(lesson.with_code_tested(place, problems, &runs));
+    let problems = loop {
+        if let Poll::Ready(problems) = turn(work.as_mut()) {
+            break problems;
+        }
+        let runs = runs.get();
+        if let Some(stage) = task.plan.stages.get(runs.survived) {
+            let title = quote(&step.title);
+            progress.describe(|| format!("Testing {title}: {}, run {}", stage.id(), runs.runs));
+        }
+    };
+    progress.describe(|| "Checking".to_string());
+    problems
 }
 
 /// Returns the link of a lesson that has no errors. Prints all errors but the last, which it returns.
 pub fn link(word: &str, markdown: &str) -> Result<String, String> {
     let named = |error: &String| format!("{}: {error}", name(word));
-    match check(markdown).lines(true) {
+    match check(markdown, None).lines(true) {
         errors if errors.is_empty() => link::encode(markdown).map_err(|error| named(&error)),
         errors => Err(input::last_of(errors.iter().map(named).collect())),
     }

@@ -92,6 +92,8 @@ enum Verdict {
     Undecided,
     /// Some input is invalid, and its errors have been printed.
     Invalid,
+    /// Ctrl-C has stopped the work, and what it had found has been printed.
+    Interrupted,
 }
 
 /// The command line as a program.
@@ -113,6 +115,7 @@ pub fn main() -> ExitCode {
         Ok(Verdict::Bad) => ExitCode::FAILURE,
         Ok(Verdict::Invalid) => ExitCode::from(2),
         Ok(Verdict::Undecided) => ExitCode::from(3),
+        Ok(Verdict::Interrupted) => ExitCode::from(crate::interrupt::EXIT_CODE),
         Err(message) => {
             remark(&message.replace('\n', " "));
             ExitCode::from(2)

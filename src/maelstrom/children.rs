@@ -2,7 +2,6 @@
 
 use std::io::{self, Read, Write};
 use std::process::{self, Command, Stdio};
-use std::sync::atomic::{AtomicBool, Ordering::SeqCst};
 use std::sync::mpsc::{self, Sender, SyncSender};
 use std::{fs, thread};
 
@@ -10,13 +9,8 @@ use std::{fs, thread};
 use rustix::process::{Pid, Signal, kill_process_group};
 use tempfile::TempDir;
 
+use crate::interrupt;
 use interleave_sandbox::programs::Stream;
-
-/// The exit code after Ctrl-C.
-const INTERRUPTED: i32 = 130;
-
-static HAS_CHILDREN: AtomicBool = AtomicBool::new(false);
-static IS_INTERRUPTED: AtomicBool = AtomicBool::new(false);
 
 /// Bytes that the process with some id has written.
 pub type Chunk = (u32, Stream, Vec<u8>);
@@ -36,20 +30,13 @@ pub struct Child {
 
 impl Nursery {
     pub fn new() -> io::Result<Nursery> {
-        // This fails only if an earlier test has set the handler.
-        _ = ctrlc::set_handler(|| {
-            IS_INTERRUPTED.store(true, SeqCst);
-            if !HAS_CHILDREN.load(SeqCst) {
-                process::exit(INTERRUPTED);
-            }
-        });
         let folder = TempDir::with_prefix("interleave-")?;
-        HAS_CHILDREN.store(true, SeqCst);
+        interrupt::defer();
         Ok(Nursery { folder, strangers: orphans::adopt() })
     }
 
     pub fn is_interrupted(&self) -> bool {
-        IS_INTERRUPTED.load(SeqCst)
+        interrupt::has_come()
     }
 
     /// Starts a process in the folder of its node, which outlasts it.
@@ -88,9 +75,9 @@ impl Drop for Nursery {
         orphans::end_all_but(&self.strangers);
         // An exit would leave the folder behind.
         _ = fs::remove_dir_all(&self.folder);
-        HAS_CHILDREN.store(false, SeqCst);
+        interrupt::end_deferral();
         if self.is_interrupted() {
-            process::exit(INTERRUPTED);
+            process::exit(interrupt::EXIT_CODE.into());
         }
     }
 }

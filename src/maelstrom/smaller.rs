@@ -5,8 +5,10 @@
 
 use super::driver::{Tested, drop_unused_groups, on_virtual_clock, replay};
 use super::plan::Plan;
+use crate::check::turns::end_turn;
 use crate::fuzz::Violation;
-use crate::fuzz::shrink::shrink;
+use crate::fuzz::shrink::{Shrinking, shrink_watched};
+use crate::interrupt;
 use crate::scenario::Scenario;
 use crate::sim::session::{LinkConditions, Session};
 use crate::types::{MILLISECOND, SECOND, Time};
@@ -22,26 +24,42 @@ const EFFORT: u64 = 2_000_000;
 const SHORT: usize = 10;
 const SHRUNK_MAX: usize = 3;
 
-/// Returns a small run that violates the same property as a test.
-pub fn smaller(plan: &Plan, scenario: &Scenario, violation: &Violation) -> Result<Tested, String> {
-    let mut effort = 0;
-    let tests = (0..TESTS).map_while(|number| {
-        let seed = scenario.setup.seed.wrapping_add(number);
-        let tested = (effort < EFFORT)
-            .then(|| on_virtual_clock(&short(plan, number), seed, &drop).ok())??;
-        effort += tested.run.truth()?.effort();
-        Some(tested)
-    });
-    let failures = tests
-        .filter_map(|it| Some((it.scenario, it.violation.filter(|it| it.kind == violation.kind)?)));
-    let is_small = plan.nodes <= FEW_NODES && scenario.setup.script.len() as u64 <= FEW_REQUESTS;
-    let own = || Some((scenario.clone(), violation.clone()));
+/// Returns a small run that violates the same property as a test, or after Ctrl-C the smallest so far.
+/// `progress` is told how far it has come.
+pub fn smaller(
+    plan: &Plan,
+    scenario: &Scenario,
+    violation: &Violation,
+    progress: &dyn Fn(String),
+) -> Result<Tested, String> {
+    let shrinking = Shrinking::default();
+    shrinking.offer(scenario, violation);
+    let search = search(plan, scenario, violation, &shrinking);
+    let found =
+        interrupt::finish_or_stop(search, || progress(shrinking.words().unwrap_or_default()));
+    let best = found.or_else(|| shrinking.smallest().map(|(scenario, _)| scenario));
+    let mut best = best.unwrap_or_else(|| scenario.clone());
+    drop_unused_groups(&mut best.setup);
+    let tested = replay(best)?;
+    if interrupt::has_come() { Ok(tested) } else { slower(tested) }
+}
 
-    let mut best = scenario.clone();
-    let starts =
-        own().filter(|_| is_small).into_iter().chain(failures).chain(own().filter(|_| !is_small));
-    for (scenario, violation) in starts.take(SHRUNK_MAX) {
-        let (small, _) = shrink(&scenario, &violation);
+async fn search(
+    plan: &Plan,
+    scenario: &Scenario,
+    violation: &Violation,
+    shrinking: &Shrinking,
+) -> Scenario {
+    let is_small = plan.nodes <= FEW_NODES && scenario.setup.script.len() as u64 <= FEW_REQUESTS;
+    let mut tests = ShortTests { plan, first_seed: scenario.setup.seed, count: 0, effort: 0 };
+    let (mut own, mut best) = (Some((scenario.clone(), violation.clone())), scenario.clone());
+    for _ in 0..SHRUNK_MAX {
+        let start = match own.take_if(|_| is_small) {
+            Some(own) => Some(own),
+            None => tests.next_failure(violation, shrinking).await.or_else(|| own.take()),
+        };
+        let Some((scenario, violation)) = start else { break };
+        let (small, _) = shrink_watched(&scenario, &violation, shrinking).await;
         if small.setup.script.len() <= best.setup.script.len() {
             best = small;
         }
@@ -49,8 +67,37 @@ pub fn smaller(plan: &Plan, scenario: &Scenario, violation: &Violation) -> Resul
             break;
         }
     }
-    drop_unused_groups(&mut best.setup);
-    slower(replay(best)?)
+    best
+}
+
+struct ShortTests<'a> {
+    plan: &'a Plan,
+    first_seed: u64,
+    count: u64,
+    effort: u64,
+}
+
+impl ShortTests<'_> {
+    /// Returns the next one that fails like a violation.
+    async fn next_failure(
+        &mut self,
+        like: &Violation,
+        shrinking: &Shrinking,
+    ) -> Option<(Scenario, Violation)> {
+        while self.count < TESTS && self.effort < EFFORT {
+            end_turn().await;
+            let seed = self.first_seed.wrapping_add(self.count);
+            let tested = on_virtual_clock(&short(self.plan, self.count), seed, &drop).ok()?;
+            self.count += 1;
+            self.effort += tested.run.truth()?.effort();
+            shrinking.count_run();
+            if let Some(found) = tested.violation.filter(|found| found.kind == like.kind) {
+                shrinking.offer(&tested.scenario, &found);
+                return Some((tested.scenario, found));
+            }
+        }
+        None
+    }
 }
 
 /// A race needs requests as dense as before, and a fault needs time. The tests take turns.

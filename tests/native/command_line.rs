@@ -9,7 +9,7 @@ use interleave::sim::session::Watch;
 use interleave::types::NodeId;
 use serde_json::Value;
 
-use crate::scenario_cli::{interleave_with, out};
+use crate::scenario_cli::{interleave_with, out, remarks};
 
 fn printed(args: &[&str]) -> String {
     let output = interleave_with(args, b"");
@@ -204,7 +204,7 @@ mod in_a_shell {
         }
         let _ = child.kill();
         let output = child.wait_with_output().expect("it ends");
-        (output.status.code(), String::from_utf8_lossy(&output.stderr).into_owned())
+        (output.status.code(), remarks(&output))
     }
 
     fn empty_folder(name: &str) -> PathBuf {

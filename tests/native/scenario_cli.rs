@@ -23,6 +23,12 @@ pub fn interleave_with(args: &[&str], input: &[u8]) -> Output {
     child.wait_with_output().expect("the program ends")
 }
 
+/// Standard error without the lines of progress, whose number depends on the machine.
+pub fn remarks(output: &Output) -> String {
+    let text = String::from_utf8_lossy(&output.stderr);
+    text.split_inclusive('\n').filter(|line| !line.ends_with(" s)\n")).collect()
+}
+
 pub fn out(output: &Output) -> String {
     String::from_utf8(output.stdout.clone()).expect("text")
 }
@@ -222,7 +228,7 @@ fn wrong_texts_are_refused_with_their_line() {
 
 fn errors(output: &Output) -> Vec<String> {
     assert_eq!(output.status.code(), Some(2), "{}", out(output));
-    String::from_utf8_lossy(&output.stderr).lines().map(str::to_string).collect()
+    remarks(output).lines().map(str::to_string).collect()
 }
 
 fn pasted(name: &str) -> String {

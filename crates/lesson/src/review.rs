@@ -3,6 +3,8 @@
 //! An error is a claim that the run refutes, or a task that cannot be done or judged. It keeps an
 //! author from sharing the lesson, and no reader from opening it. Every rule of style is advice.
 
+use std::cell::Cell;
+
 use super::attempt::{Attempt, Move, Verdict, read_action};
 use super::challenge::{Challenge, Design, RULE_KEYS, Rules};
 use super::code::{CodeTask, Refutation};
@@ -15,6 +17,7 @@ pub use super::problem::Problem;
 use super::problem::by_line;
 use super::runs::advance;
 use super::{Answers, Exercise, FullLesson, Lesson, Prediction, Step, Suggestion, Task};
+use interleave_analysis::fuzz::user_code::Progress;
 use interleave_check::turns::finish;
 use interleave_model::types::{SECOND, Span, Time};
 use interleave_scenario::diagnostic::Diagnostic;
@@ -34,10 +37,21 @@ impl FullLesson {
 
     /// Like [`FullLesson::review_step`], and tests the code of a code task, which takes seconds.
     pub async fn review_in_turns(&self, place: usize) -> Vec<Problem> {
-        let (problems, unknown) = (self.review_step(place), Lines::default());
+        self.with_code_tested(place, self.review_step(place), &Cell::default()).await
+    }
+
+    /// Adds to the problems of a step those that only the random runs of its code task show.
+    #[doc(hidden)]
+    pub async fn with_code_tested(
+        &self,
+        place: usize,
+        problems: Vec<Problem>,
+        progress: &Cell<Progress>,
+    ) -> Vec<Problem> {
+        let unknown = Lines::default();
         let Some(step) = self.steps.get(place) else { return problems };
         let lines = self.source.0.get(place).unwrap_or(&unknown);
-        Review { step, lines, problems }.with_code_tested().await
+        Review { step, lines, problems }.with_code_tested(progress).await
     }
 
     /// Returns the problems of one step: those of its run or, if it has no error, of its picture too.
@@ -73,7 +87,7 @@ pub fn review(lesson: &Lesson) -> Vec<Problem> {
 pub fn review_step(step: &Step) -> Vec<Problem> {
     let lines = &Lines::default();
     let problems = Review::of(step, lines, &Direction::default());
-    finish(Review { step, lines, problems }.with_code_tested())
+    finish(Review { step, lines, problems }.with_code_tested(&Cell::default()))
 }
 
 struct Review<'a> {
@@ -112,15 +126,16 @@ impl Review<'_> {
 
     /// Returns the problems so far. Without an error among them, it also checks that the starting code
     /// of a code task fails, and that its solution does not.
-    async fn with_code_tested(mut self) -> Vec<Problem> {
+    async fn with_code_tested(mut self, progress: &Cell<Progress>) -> Vec<Problem> {
         let is_sound =
             self.lines.intact == Intact::All && !self.problems.iter().any(|it| it.is_error);
         let Some(task) = CodeTask::of(self.step).filter(|_| is_sound) else { return self.problems };
-        if task.refute(&task.start).await == Ok(None) {
+        if task.is_solved_by(&task.start, progress).await {
             self.error(self.block(), "the code survives before the reader changes anything");
         }
         if let Some(solution) = &task.solution
-            && let Ok(Some(Refutation { why, .. })) | Err(why) = task.refute(solution).await
+            && let Ok(Some(Refutation { why, .. })) | Err(why) =
+                task.refute_watched(solution, progress).await
         {
             self.error(self.line("solution", 0), format!("the solution fails: {why}"));
         }

@@ -13,6 +13,7 @@ use super::input::{self, Loaded};
 use super::progress::Progress;
 use super::{Out, Verdict, modules, remark};
 use crate::fuzz::as_counterexample;
+use crate::interrupt;
 use crate::maelstrom::{self, Echo, Judgement, Plan, Program, Story, Tested};
 use crate::scenario::limits::{MAX_ACTIONS, MAX_TEXT};
 use crate::scenario::{Document, Scenario, program};
@@ -44,12 +45,13 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         (Echo::Sent, options.log_net_send),
         (Echo::Received, options.log_net_recv),
     ];
-    let story = Story::of(&tested, &|kind, line| {
+    let story = Story::of(&tested, summary.shrunk.is_some(), &|kind, line| {
         if wanted.contains(&(kind, true)) {
             remark(&line());
         }
     })?;
     summary.explain(&story);
+    let cause = story.cause().map(|cause| cause.at);
     let suffix = if options.replay.is_some() { "-replay" } else { "" };
     let usual = || format!("store/{}{suffix}.html", tested.workload().name).into();
     let report: PathBuf = options.output.clone().unwrap_or_else(usual);
@@ -60,7 +62,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let has_passed = matches!(summary.judgement, Judgement::Passed);
     let scenario = report.with_extension(if has_passed { "passed.scenario" } else { "scenario" });
     let saved = save(&report, html.as_bytes()).and_then(|()| match &module {
-        Some(bytes) => save_run(&tested, &program, bytes, &scenario),
+        Some(bytes) => save_run(&tested, cause, &program, bytes, &scenario),
         None => Ok(None),
     });
     drop(progress);
@@ -68,6 +70,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     // A test may have taken minutes, so its verdict is told even if its files cannot be written.
     summary.print(saved.as_ref().ok().map(|run| (&*report, run.as_ref())), options.json, out);
     saved.map(|_| match summary.judgement {
+        _ if interrupt::has_come() => Verdict::Interrupted,
         Judgement::Passed => Verdict::Good,
         Judgement::Failed(_) => Verdict::Bad,
         Judgement::Undecided(_) => Verdict::Undecided,
@@ -126,9 +129,14 @@ fn test(plan: &Plan, options: &Options, progress: &Progress) -> Result<(Tested, 
 
     match tested.violation.as_ref().filter(|_| summary.lag.is_none() && !options.no_shrink) {
         Some(violation) => {
-            progress.describe(|| "Shrinking a failure; `--no-shrink` skips this".to_string());
-            let small = maelstrom::smaller(plan, &tested.scenario, violation)?;
+            progress.log_without_terminal();
+            let small = maelstrom::smaller(plan, &tested.scenario, violation, &|so_far| {
+                progress.describe(|| format!("Shrinking a failure: {so_far}; Ctrl-C keeps it"));
+            })?;
             summary.shrink_to(&small);
+            if interrupt::has_come() {
+                remark("stopped while shrinking; this is the smallest failure so far");
+            }
             Ok((small, summary))
         }
         None => Ok((tested, summary)),
@@ -152,6 +160,7 @@ fn replay(word: &str, program: &Program, options: &Options) -> Result<(Tested, S
 /// copied beside it. Returns both paths.
 fn save_run(
     tested: &Tested,
+    cause: Option<Time>,
     program: &Program,
     module: &[u8],
     path: &Path,
@@ -159,7 +168,7 @@ fn save_run(
     let mut scenario = tested.scenario.clone();
     if let Some(violation) = &tested.violation {
         let expects = as_counterexample(&scenario, violation).expects;
-        scenario = Scenario { expects, poster: Some(violation.at), ..scenario };
+        scenario = Scenario { expects, poster: cause.or(Some(violation.at)), ..scenario };
     }
     let digits = &program.hash.trim_start_matches("sha256:")[..8];
     let stem = program.file.trim_end_matches(".wasm").trim_end_matches(&format!("-{digits}"));

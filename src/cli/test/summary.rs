@@ -84,13 +84,8 @@ impl Summary {
         self.shrunk = Some((small.nodes(), small.scenario.setup.script.len()));
     }
 
-    /// In a shrunk run each fault is likely to matter, and in another the last ones.
     pub fn explain(&mut self, story: &Story) {
-        let before = match self.shrunk {
-            Some(_) => Some(story.mishaps.join(" ")).filter(|it| !it.is_empty()),
-            None => story.last_faults(),
-        };
-        self.hints.extend(before.map(|it| format!("Before that: {it}")));
+        self.hints.extend(story.before().map(|it| format!("Before that: {it}")));
         let weak = story
             .weak_service
             .iter()

@@ -96,6 +96,17 @@ impl Diagram {
         });
     }
 
+    /// Puts a caption before the others of an event. An action on the network has room for only one.
+    pub fn mark(&mut self, step: u64, caption: &str) {
+        if let Some(dot) = self.dots.iter_mut().rfind(|dot| dot.step == step) {
+            dot.captions = match (dot.entry.host, &dot.captions[..]) {
+                (None, [action, ..]) => [format!("{caption}: {action}")].into(),
+                (_, others) => [&[caption.to_string()], others].concat().into(),
+            };
+            dot.is_drawn = true;
+        }
+    }
+
     /// Gives the nodes their lanes, from `n0` on.
     pub fn arrange(&mut self, run: &dyn Session, peers: u32) {
         let (names, cast) = (run.names(), run.cast());

@@ -34,7 +34,10 @@ pub fn html(tested: &Tested, story: Story, verdict: &str, lines: &[String]) -> S
     let mut calls = tested.run.calls();
     calls.retain(|it| it.attempts > 0 && story.failed_at.is_none_or(|step| it.called_step <= step));
     calls.sort_by_key(|call| call.called_step);
-    let sheets = story.diagram.chosen(story.faults.iter().map(|(step, ..)| *step));
+    let cause = story.cause().map(|cause| cause.step);
+    let sheets = story.diagram.chosen(story.faults.iter().map(|(step, ..)| *step).chain(cause));
+    let moments = [("The cause", cause), ("The failure", cause.and(story.failed_at))];
+    let moments = moments.map(|(name, step)| Some((name, story.diagram.sheet_of(step?) + 1)));
     let mut report = Report { tested, story, calls, sheets };
     let title = format!("{verdict}: {}", tested.scenario.title);
     let page = html! {
@@ -56,7 +59,10 @@ pub fn html(tested: &Tested, story: Story, verdict: &str, lines: &[String]) -> S
                         pre.rows tabindex="0" { (last.lines.join("\n")) }
                     }
                 }
-                nav { a href="#diagram" { "Diagram" } a href="#history" { "History" } a href="#logs" { "Logs" } }
+                nav {
+                    @for (name, sheet) in moments.into_iter().flatten() { a href={ "#sheet-" (sheet) } { (name) } }
+                    a href="#diagram" { "Diagram" } a href="#history" { "History" } a href="#logs" { "Logs" }
+                }
                 main { (report.diagram()) (report.history()) (report.logs()) }
             }
         }
@@ -85,11 +91,14 @@ fn colours() -> String {
 
 impl Report<'_> {
     fn diagram(&mut self) -> Markup {
+        let cause = self.story.cause().map(|cause| cause.step);
         let Story { diagram, faults, failed_at, .. } = &mut self.story;
         let actions =
             faults.iter().map(|it| it.0).chain(self.calls.iter().map(|it| it.called_step));
         let is_short = faults.len() + self.calls.len() <= FEW_ACTIONS;
-        let shown = actions.filter(|_| is_short).chain([failed_at.unwrap_or(0)]);
+        // The first open sheet is that of the cause.
+        let shown = actions.filter(|step| is_short && Some(*step) > cause);
+        let shown = shown.chain(cause).chain([failed_at.unwrap_or(0)]);
         let shown = Vec::from_iter(shown.map(|step| diagram.sheet_of(step)));
         let (open, folded): (Vec<usize>, _) = self.sheets.iter().partition(|it| shown.contains(it));
         let all = diagram.sheets();

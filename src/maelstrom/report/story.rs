@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use super::diagram::Diagram;
-use crate::fuzz::user_code::Mishaps;
+use crate::fuzz::user_code::{Explanation, Inquiry, Mishap};
 use crate::maelstrom::driver::Tested;
 use crate::sim::action::Action;
 use crate::sim::explain;
@@ -32,8 +32,8 @@ pub struct Story {
     pub(super) faults: Vec<(u64, Time, String)>,
     /// The step of the violation.
     pub(super) failed_at: Option<u64>,
-    /// What the faults have done before it, as sentences.
-    pub mishaps: Vec<String>,
+    /// Why it has happened.
+    explanation: Explanation,
     /// The first answer that a client has ignored, as a sentence.
     pub ignored: Option<String>,
     /// A service with stale reads that has answered a node, in a run with a violation.
@@ -48,8 +48,13 @@ pub struct Log {
 }
 
 impl Story {
-    /// Plays up to the first violation, and passes each line of a log and each message to `echo`.
-    pub fn of(tested: &Tested, echo: &dyn Fn(Echo, &dyn Fn() -> String)) -> Result<Story, String> {
+    /// Plays up to the first violation, and passes each line of a log and each message to `echo`. Unless
+    /// the run `is_shrunk`, most of its mishaps have nothing to do with the violation.
+    pub fn of(
+        tested: &Tested,
+        is_shrunk: bool,
+        echo: &dyn Fn(Echo, &dyn Fn() -> String),
+    ) -> Result<Story, String> {
         let scenario = &tested.scenario;
         let mut run = scenario.entry.start_run(scenario.setup.clone(), Watch::PROPERTIES)?;
         let peers = tested.nodes();
@@ -59,11 +64,11 @@ impl Story {
             logs: vec![Log::default(); peers as usize],
             faults: Vec::new(),
             failed_at: None,
-            mishaps: Vec::new(),
+            explanation: Explanation::default(),
             ignored: None,
             weak_service: None,
         };
-        let mut mishaps = Mishaps::default();
+        let mut inquiry = tested.violation.as_ref().map(|_| Inquiry::new(&tested.run));
         while story.failed_at.is_none()
             && let Some(event) = run.next_event(scenario.until)
         {
@@ -73,7 +78,9 @@ impl Story {
             {
                 continue;
             }
-            mishaps.note(&mut run, &event);
+            if let Some(inquiry) = &mut inquiry {
+                inquiry.note(&mut run, &event);
+            }
             story.diagram.note(&mut run, &event);
             if tested.violation.is_some() && event.node == Some(NodeId(peers)) {
                 story.weak_service = story.weak_service.or_else(|| weak_service(&run, &event));
@@ -89,13 +96,31 @@ impl Story {
                 _ => story.note(&event, echo),
             }
         }
-        story.mishaps = mishaps.told(&run).into_iter().map(|mishap| mishap.sentence).collect();
+        story.explanation = inquiry.map(|it| it.explanation(&run)).unwrap_or_default();
+        if !is_shrunk {
+            story.explanation.others.clear();
+            story.explanation.cause.take_if(|_| !story.explanation.is_traced);
+        }
+        if let Some(cause) = &story.explanation.cause {
+            story.diagram.mark(cause.step, "the cause");
+        }
         story.diagram.arrange(&run, peers);
         Ok(story)
     }
 
-    /// The last faults before a violation, as a sentence.
-    pub fn last_faults(&self) -> Option<String> {
+    /// Where the report opens, unless that is at the violation.
+    pub fn cause(&self) -> Option<&Mishap> {
+        self.explanation.cause.as_ref()
+    }
+
+    /// What has led to the violation: its cause and other mishaps, or else the last faults.
+    pub fn before(&self) -> Option<String> {
+        let Explanation { cause, others, .. } = &self.explanation;
+        let told = Vec::from_iter(cause.iter().chain(others).map(|it| it.sentence.as_str()));
+        if told.is_empty() { self.last_faults() } else { Some(told.join(" ")) }
+    }
+
+    fn last_faults(&self) -> Option<String> {
         let last = self.faults.rchunks(2).next().filter(|_| self.failed_at.is_some())?;
         let told =
             last.iter().map(|(_, at, words)| format!("{words} ({:.1} s).", *at as f64 / 1e6));

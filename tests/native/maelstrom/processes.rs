@@ -6,7 +6,7 @@ use std::{fs, thread};
 
 use rustix::process::{Pid, Signal, kill_process, test_kill_process};
 
-use super::nodes::{Form, go, python, rust};
+use super::nodes::{Form, go, python, rust, source};
 use super::{Desk, says};
 
 const ID: &str = r#"reply "\"type\":\"generate_ok\",\"id\":\"$src $id\"""#;
@@ -39,6 +39,31 @@ fn the_report_shows_the_run_that_does_not_repeat() {
         "does not repeat*<svg*>the failure<*</svg>*← the failure*Logs",
     );
     assert_eq!(fs::read_dir(desk.path("store")).unwrap().count(), 1);
+}
+
+/// The first partition loses a number. Which one depends on the machine, and later faults come too late.
+#[test]
+fn the_report_of_a_lost_number_opens_at_the_fault_that_has_lost_it() {
+    let Some(_) = python() else { return };
+    let desk = Desk::new();
+    let flags = "-w broadcast --node-count 2 --time-limit 5 --rate 100 --nemesis partition --nemesis-interval 1 --settle 3";
+    let output = desk.tester(&source("python/lossy_broadcast.py"), flags).output().unwrap();
+    let printed = String::from_utf8(output.stdout).unwrap();
+    says(
+        &printed,
+        "Before that: *acknowledges *“copy * is lost at *, in the partition that began at ",
+    );
+    says(&printed, "2 nodes, * partitions");
+
+    let report = desk.read(&"store/broadcast.html".into());
+    let after = |text: &str, start: &str| text.split_once(start).expect(start).1.to_string();
+    let began = after(&printed, "that began at ");
+    let first_fault = after(&after(&after(&report, "<tr class=\"fault\">"), "<a "), ">");
+    let number = |text: &str| text.split([' ', '<']).next().unwrap().parse::<f64>().unwrap();
+    assert!((number(&began) - number(&first_fault)).abs() < 0.002, "{printed}");
+    let first_sheet = after(&report, "<figure");
+    says(first_sheet.split_once("</figure>").unwrap().0, ">the cause");
+    says(&report, ">The cause</a>*>The failure</a>");
 }
 
 #[test]

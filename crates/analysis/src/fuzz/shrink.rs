@@ -1,9 +1,12 @@
 //! Shrinks a counterexample: fewer lines, an earlier end, fewer nodes or a smaller design, and
 //! rounder numbers, as long as the run violates the same property.
 
+use std::cell::{Cell, RefCell};
+
 use super::smaller_designs::Smaller;
 use super::targets::for_each_target;
 use super::{Violation, ViolationKind, judge, play_code};
+use interleave_blocks::phrases::counted;
 use interleave_check::turns::{end_turn, finish};
 use interleave_model::sort::SortShort;
 use interleave_model::types::{MILLISECOND, NodeId, Time};
@@ -34,7 +37,17 @@ pub fn shrink(scenario: &Scenario, violation: &Violation) -> (Scenario, Violatio
 
 /// The same as an async function that yields between runs.
 pub async fn shrink_in_turns(scenario: &Scenario, violation: &Violation) -> (Scenario, Violation) {
-    shrink_within(scenario, violation, false).await
+    shrink_watched(scenario, violation, &Shrinking::default()).await
+}
+
+/// The same for a caller that shows the progress, or may stop early.
+#[doc(hidden)]
+pub async fn shrink_watched(
+    scenario: &Scenario,
+    violation: &Violation,
+    shrinking: &Shrinking,
+) -> (Scenario, Violation) {
+    shrink_within(scenario, violation, false, shrinking).await
 }
 
 /// The same for a user's design, which keeps its parts and its network.
@@ -42,16 +55,17 @@ pub(crate) async fn shrink_actions(
     scenario: &Scenario,
     violation: &Violation,
 ) -> (Scenario, Violation) {
-    shrink_within(scenario, violation, true).await
+    shrink_within(scenario, violation, true, &Shrinking::default()).await
 }
 
 async fn shrink_within(
     scenario: &Scenario,
     violation: &Violation,
     keeps_setup: bool,
+    shrinking: &Shrinking,
 ) -> (Scenario, Violation) {
     let (best, violation) = (scenario.clone(), violation.clone());
-    let mut shrinker = Shrinker { best, violation, keeps_setup, runs: 0, events: 0 };
+    let mut shrinker = Shrinker { best, violation, keeps_setup, shrinking, runs: 0, events: 0 };
     shrinker.end_at_violation().await;
     // The lines of a long scenario can use up all runs.
     if shrinker.best.setup.script.len() > MAX_SLIDING {
@@ -74,20 +88,68 @@ async fn shrink_within(
     }
     shrinker.rounder_times().await;
     shrinker.remove_runs(None).await;
-    shrinker.round_end();
+    round_end(&mut shrinker.best, &shrinker.violation);
     (shrinker.best, shrinker.violation)
 }
 
-struct Shrinker {
+/// What the search for a small counterexample has found so far. It may span several calls of
+/// [`shrink_watched`].
+#[doc(hidden)]
+#[derive(Default)]
+pub struct Shrinking {
+    first: RefCell<Option<Scenario>>,
+    smallest: RefCell<Option<(Scenario, Violation)>>,
+    runs: Cell<u32>,
+}
+
+impl Shrinking {
+    /// Takes a counterexample, and keeps it unless it has a smaller one.
+    pub fn offer(&self, scenario: &Scenario, violation: &Violation) {
+        self.first.borrow_mut().get_or_insert_with(|| scenario.clone());
+        if self.actions().is_none_or(|least| scenario.setup.script.len() <= least) {
+            self.smallest.replace(Some((scenario.clone(), violation.clone())));
+        }
+    }
+
+    /// Counts a run of the search.
+    pub fn count_run(&self) {
+        self.runs.set(self.runs.get() + 1);
+    }
+
+    /// The counterexample with which the search has begun.
+    pub fn first(&self) -> Option<Scenario> {
+        self.first.borrow().clone()
+    }
+
+    /// The counterexample with the fewest actions.
+    pub fn smallest(&self) -> Option<(Scenario, Violation)> {
+        let (mut scenario, violation) = self.smallest.borrow().clone()?;
+        round_end(&mut scenario, &violation);
+        Some((scenario, violation))
+    }
+
+    /// `14 actions left after 80 runs`, once there is a counterexample.
+    pub fn words(&self) -> Option<String> {
+        let actions = counted(self.actions()? as u64, "action");
+        Some(format!("{actions} left after {}", counted(self.runs.get().into(), "run")))
+    }
+
+    fn actions(&self) -> Option<usize> {
+        self.smallest.borrow().as_ref().map(|(scenario, _)| scenario.setup.script.len())
+    }
+}
+
+struct Shrinker<'a> {
     best: Scenario,
     violation: Violation,
     /// True if only the actions may change.
     keeps_setup: bool,
+    shrinking: &'a Shrinking,
     runs: u32,
     events: u64,
 }
 
-impl Shrinker {
+impl Shrinker<'_> {
     fn size(&self) -> (usize, u32) {
         (self.best.setup.script.len(), self.best.setup.params.servers)
     }
@@ -102,6 +164,7 @@ impl Shrinker {
             return false;
         }
         self.runs += 1;
+        self.shrinking.count_run();
         let found = match candidate.entry.runs_code() {
             true => play_code(&candidate).await.map(|played| (played.effort(), played.violation)),
             false => judge(&candidate).map(|found| (found.steps, found.violation)),
@@ -115,6 +178,7 @@ impl Shrinker {
                 candidate.setup.script.retain(|line| line.moment.at <= end);
                 // Code fails at an answer, which may come a little later when a line is gone.
                 candidate.until = end + if candidate.entry.runs_code() { ANSWER_SLACK } else { 0 };
+                self.shrinking.offer(&candidate, &violation);
                 self.violation = violation;
                 self.best = candidate;
                 true
@@ -137,7 +201,7 @@ impl Shrinker {
     /// Ends the run soon after its last line. A history is judged only at the end of a run, so the
     /// time of its violation does not say where to stop.
     async fn end_earlier(&mut self) {
-        let end = self.last_time() + AFTER_LAST;
+        let end = last_time(&self.best) + AFTER_LAST;
         if matches!(self.violation.kind, ViolationKind::History(_)) && end < self.best.until {
             self.attempt_with(|candidate| candidate.until = end).await;
         }
@@ -346,19 +410,19 @@ impl Shrinker {
             }
         }
     }
+}
 
-    /// The run ends a little after the breach, at a round time.
-    fn round_end(&mut self) {
-        let step = 100 * MILLISECOND;
-        let end = (self.violation.at.div_ceil(step) * step).max(step);
-        let last = self.last_time();
-        self.best.until = if last > end { last + AFTER_LAST } else { end };
-    }
+/// Ends a run a little after the breach, at a round time.
+fn round_end(scenario: &mut Scenario, violation: &Violation) {
+    let step = 100 * MILLISECOND;
+    let end = (violation.at.div_ceil(step) * step).max(step);
+    let last = last_time(scenario);
+    scenario.until = if last > end { last + AFTER_LAST } else { end };
+}
 
-    /// The latest time that a line names.
-    fn last_time(&self) -> Time {
-        self.best.setup.script.iter().map(interleave_scenario::parse::last_time).max().unwrap_or(0)
-    }
+/// The latest time that a line names.
+fn last_time(scenario: &Scenario) -> Time {
+    scenario.setup.script.iter().map(interleave_scenario::parse::last_time).max().unwrap_or(0)
 }
 
 /// Removes all regions from a scenario, with the actions that name one.

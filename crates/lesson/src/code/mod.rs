@@ -7,10 +7,13 @@ pub(super) mod plan;
 pub(super) mod trials;
 
 use std::cell::Cell;
+use std::pin::pin;
+use std::task::Poll;
 
 use super::runs::read_scenario;
 use super::{Exercise, Lesson, Step, Task};
-use interleave_analysis::fuzz::user_code::{self, Plan};
+use interleave_analysis::fuzz::user_code::{self, Plan, Progress};
+use interleave_check::turns::{end_turn, turn};
 use interleave_scenario::lex::lex;
 use interleave_scenario::parse::protocols_in;
 use interleave_scenario::{Document, parse_full};
@@ -81,11 +84,32 @@ impl CodeTask {
     ///
     /// An error is never the code's fault: the task's scenario is wrong, or the interpreter is missing.
     pub async fn refute(&self, code: &str) -> Result<Option<Refutation>, String> {
+        self.refute_watched(code, &Cell::default()).await
+    }
+
+    /// Returns true for a solution. It shrinks no failure.
+    pub(super) async fn is_solved_by(&self, code: &str, progress: &Cell<Progress>) -> bool {
+        progress.take();
+        let mut work = pin!(self.refute_watched(code, progress));
+        while !progress.get().has_failed {
+            match turn(work.as_mut()) {
+                Poll::Ready(result) => return result == Ok(None),
+                Poll::Pending => end_turn().await,
+            }
+        }
+        false
+    }
+
+    pub(super) async fn refute_watched(
+        &self,
+        code: &str,
+        progress: &Cell<Progress>,
+    ) -> Result<Option<Refutation>, String> {
         if !read_scenario(&self.scenario)?.entry.runs_code() {
             return Err("the scenario of the task runs no code".to_string());
         }
         let outcome = match parse_full(&self.scenario(code)) {
-            Ok(scenario) => user_code::run(&scenario, &self.plan, &Cell::default()).await,
+            Ok(scenario) => user_code::run(&scenario, &self.plan, progress).await,
             Err(faults) => Err(faults.first().map(|it| it.message.clone()).unwrap_or_default()),
         };
         Ok(match outcome {

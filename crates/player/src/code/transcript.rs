@@ -1,16 +1,16 @@
 //! What the code prints in a run, and how that run ends.
 //!
 //! A copy of the run goes ahead of the stage. So a programmer sees an error at once, and need not wait
-//! until playback has come to it.
+//! until playback has come to it. After a violation, a second copy looks for its cause.
 
 use std::collections::VecDeque;
 
 use crate::seek::Slice;
 use crate::teller::Teller;
-use interleave_analysis::fuzz::user_code::{Mishap, Mishaps};
+use interleave_analysis::fuzz::user_code::{Explanation, Inquiry};
 use interleave_model::types::Time;
 use interleave_model::view::Value;
-use interleave_scenario::parse_full;
+use interleave_scenario::{Scenario, parse_full};
 use interleave_sim::memory;
 use interleave_sim::session::{Session, Watch};
 use interleave_sim::trace::Event;
@@ -38,15 +38,17 @@ pub struct Violation {
     pub step: u64,
     /// What has gone wrong.
     pub sentence: String,
-    /// What the faults have done before it.
-    pub mishaps: Vec<Mishap>,
+    /// Why, once that is known.
+    pub explanation: Option<Explanation>,
 }
 
 /// The transcript of a run, as far as it is computed.
 pub struct Transcript {
+    scenario: Scenario,
     run: Box<dyn Session>,
     until: Time,
-    mishaps: Mishaps,
+    /// The second copy, on its way to the violation.
+    repetition: Option<(Box<dyn Session>, Inquiry)>,
     /// The latest output.
     pub lines: VecDeque<Line>,
     /// The number of all lines so far.
@@ -63,10 +65,12 @@ impl Transcript {
     /// Begins the transcript of one run of a scenario.
     pub fn new(text: &str, lane: usize) -> Option<Transcript> {
         let scenario = parse_full(text).ok()?;
+        let lane = scenario.lanes().nth(lane)?;
         Some(Transcript {
-            run: scenario.lanes().nth(lane)?.start_alone(Watch::ALL).ok()?,
+            scenario: lane.clone(),
+            run: lane.start_alone(Watch::ALL).ok()?,
             until: scenario.until,
-            mishaps: Mishaps::default(),
+            repetition: None,
             lines: VecDeque::new(),
             line_count: 0,
             violation: None,
@@ -78,6 +82,10 @@ impl Transcript {
     /// Continues for a slice, given the time on the stage. Returns true if work is left.
     pub fn advance(&mut self, now: Time, slice: &Slice) -> bool {
         while !slice.over() {
+            if self.repetition.is_some() {
+                self.repeat_event();
+                continue;
+            }
             let may_lead = self.run.truth().is_some_and(|truth| truth.effort() < EFFORT_AHEAD);
             let end = if may_lead { self.until.max(now) } else { now };
             let next = self.run.next_at();
@@ -93,13 +101,32 @@ impl Transcript {
         true
     }
 
+    /// Why the run fails, once that is known.
+    pub fn explanation(&self) -> Option<&Explanation> {
+        self.violation.as_ref()?.explanation.as_ref()
+    }
+
     /// Returns true if the run so far has a fault.
     pub fn has_faults(&self) -> bool {
         self.run.truth().is_some_and(|truth| truth.quiet_since().is_some())
     }
 
+    fn repeat_event(&mut self) {
+        let (Some((run, inquiry)), Some(violation)) = (&mut self.repetition, &mut self.violation)
+        else {
+            return;
+        };
+        let goes_on =
+            run.step_count() < violation.step && memory::has_room(&mut **run) && run.step();
+        if !goes_on {
+            violation.explanation = Some(inquiry.explanation(&**run));
+            self.repetition = None;
+        } else if let Some(event) = run.event(run.step_count()) {
+            inquiry.note(&mut **run, &event);
+        }
+    }
+
     fn record(&mut self, event: &Event) {
-        self.mishaps.note(&mut *self.run, event);
         let Event { step, at, node: Some(node), .. } = *event else { return };
         for text in event.notes.iter().filter_map(|note| note.text.strip_prefix("log: ")) {
             if self.lines.len() == LINES_MAX {
@@ -113,9 +140,12 @@ impl Transcript {
             return;
         }
 
-        let sentence = Teller::new(&*self.run).sentence(event);
-        let mishaps = self.mishaps.told(&*self.run);
-        self.violation.get_or_insert(Violation { step, sentence, mishaps });
+        if self.violation.is_none() {
+            let sentence = Teller::new(&*self.run).sentence(event);
+            self.violation = Some(Violation { step, sentence, explanation: None });
+            let copy = self.scenario.start_alone(Watch::ALL).ok();
+            self.repetition = copy.map(|copy| (copy, Inquiry::new(&*self.run)));
+        }
         let fields = self.run.node(node).view.fields;
         let field = |name| fields.iter().find(|field| field.name == name).map(|it| &it.value);
         if let (Some(Value::Int(line)), Some(why)) = (field("error_line"), field("error")) {

@@ -5,7 +5,7 @@
 
 use interleave_blocks::phrases::counted;
 use interleave_model::sort::SortShort;
-use interleave_model::types::{MILLISECOND, MessageName, NodeId};
+use interleave_model::types::{MILLISECOND, MessageName, NodeId, Time};
 use interleave_sim::action::{Action, Rule, RuleEffect};
 use interleave_sim::session::Session;
 use interleave_sim::trace::{Event, EventKind};
@@ -18,12 +18,14 @@ const TIMEOUT: &str = "log: uncaught error 0: ";
 
 /// The kinds of mishap, the most telling first.
 #[derive(Clone, Copy, PartialEq)]
-enum Kind {
+pub(super) enum Kind {
     Node,
     Lost,
     Repeated,
     Late,
     Uncaught,
+    /// No fault: the code has not passed on an update, or has not used it.
+    Omission,
 }
 
 const KINDS: [Kind; 5] = [Kind::Node, Kind::Lost, Kind::Repeated, Kind::Late, Kind::Uncaught];
@@ -40,6 +42,10 @@ pub struct Mishap {
     pub line: Option<u32>,
     /// What has happened, with the names of the stage.
     pub sentence: String,
+    /// The time of its event.
+    #[doc(hidden)]
+    pub at: Time,
+    pub(super) kind: Kind,
 }
 
 /// The mishaps of one kind at one node.
@@ -53,9 +59,8 @@ struct Series {
 }
 
 /// Collects the mishaps of a run.
-#[doc(hidden)]
 #[derive(Default)]
-pub struct Mishaps {
+pub(super) struct Mishaps {
     series: Vec<Series>,
     has_request: bool,
     /// True once an action may have slowed messages. Without one, a long way is no mishap.
@@ -88,6 +93,18 @@ impl Mishaps {
 
     /// Returns one mishap of each kind in the order of time, if possible at a node that has failed.
     pub fn told(&self, run: &dyn Session) -> Vec<Mishap> {
+        let mut told = self.by_kind(run);
+        told.truncate(TOLD_MAX);
+        told.sort_short_by_key(|mishap| mishap.step);
+        told
+    }
+
+    /// Returns the most telling of those.
+    pub fn best(&self, run: &dyn Session) -> Option<Mishap> {
+        self.by_kind(run).into_iter().next()
+    }
+
+    fn by_kind(&self, run: &dyn Session) -> Vec<Mishap> {
         let findings = run.verdicts().into_iter().filter_map(|verdict| verdict.finding);
         let failed = findings.flat_map(|finding| finding.nodes).next();
         let of_kind = |kind: &Kind| {
@@ -100,9 +117,7 @@ impl Mishaps {
             }
             Some(Mishap { sentence: sentence + ".", ..*first })
         };
-        let mut told = Vec::from_iter(KINDS.iter().filter_map(of_kind).take(TOLD_MAX));
-        told.sort_short_by_key(|mishap| mishap.step);
-        told
+        KINDS.iter().filter_map(of_kind).collect()
     }
 
     fn action(&mut self, run: &dyn Session, event: &Event, action: &Action) {
@@ -155,7 +170,8 @@ impl Mishaps {
         let follows_request = self.has_request;
         let series = |count| {
             let line = message.and_then(|message| run.source_line(message));
-            let first = Mishap { step: run.step_count(), message, line, sentence: clause() };
+            let (step, at) = (run.step_count(), run.now());
+            let first = Mishap { step, at, kind, message, line, sentence: clause() };
             Series { kind, node, first, follows_request, count }
         };
         match self.series.iter_mut().find(|old| (old.kind, old.node) == (kind, node)) {

@@ -3,6 +3,7 @@
 //! The first failure is shrunk to a few actions. The same plan gives the same result on every machine,
 //! so a plan can define a task.
 
+mod cause;
 mod mishaps;
 mod runs;
 mod stage;
@@ -11,17 +12,18 @@ use std::cell::Cell;
 
 use serde::{Deserialize, Serialize};
 
-use crate::fuzz::shrink::shrink_in_turns;
+use crate::fuzz::shrink::{Shrinking, shrink_watched};
 use crate::fuzz::{Violation, play_code};
+#[doc(hidden)]
+pub use cause::{Explanation, Inquiry};
 use interleave_blocks::phrases::counted;
+use interleave_model::sort::SortShort;
 use interleave_model::view::Panel;
 use interleave_scenario::Scenario;
 use interleave_sim::action::Action;
 use interleave_sim::session::{Session, Watch};
 use interleave_user_code::COST;
 pub use mishaps::Mishap;
-#[doc(hidden)]
-pub use mishaps::Mishaps;
 use runs::Runs;
 pub use stage::Stage;
 
@@ -87,7 +89,8 @@ pub struct Outcome {
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct Failure {
-    /// The run. It has neither captions nor expectations, so it stays true when the code changes.
+    /// The run. It has neither captions nor expectations, so it stays true when the code changes. Its
+    /// poster is the moment of the cause.
     pub scenario: Scenario,
     /// What it violates.
     pub violation: Violation,
@@ -95,6 +98,9 @@ pub struct Failure {
     pub sentence: String,
     /// A sentence that compares its size with that of the run that failed first.
     pub shrunk: String,
+    /// Why it fails.
+    #[doc(hidden)]
+    pub explanation: Explanation,
 }
 
 /// Tries a plan on the code, the settings and the network of a scenario, whose actions it ignores. It
@@ -103,6 +109,17 @@ pub async fn run(
     scenario: &Scenario,
     plan: &Plan,
     progress: &Cell<Progress>,
+) -> Result<Outcome, String> {
+    run_watched(scenario, plan, progress, &Shrinking::default()).await
+}
+
+/// The same for a caller that may stop early, and then wants [`Failure::so_far`].
+#[doc(hidden)]
+pub async fn run_watched(
+    scenario: &Scenario,
+    plan: &Plan,
+    progress: &Cell<Progress>,
+    shrinking: &Shrinking,
 ) -> Result<Outcome, String> {
     let runs = Runs::new(scenario, plan)?;
     let (mut cost, mut so_far) = (Vec::new(), Progress::default());
@@ -120,8 +137,9 @@ pub async fn run(
                 cost = cost_of(&*played.session);
             }
             if let Some(violation) = &played.violation {
-                let small = smallest(&runs, (*stage, number), violation).await?;
-                return Ok(Outcome { cost, failure: Some(Failure::new(&scenario, small)?) });
+                let small = smallest(&runs, (*stage, number), violation, shrinking).await?;
+                let failure = Failure::new(&scenario, small)?.explained();
+                return Ok(Outcome { cost, failure: Some(failure) });
             }
             let left = (allowance + EFFORT_PER_RUN).checked_sub(played.effort());
             allowance = left.ok_or(TOO_SLOW)?;
@@ -142,8 +160,10 @@ async fn smallest(
     runs: &Runs<'_>,
     (stage, failed): (Stage, u32),
     violation: &Violation,
+    shrinking: &Shrinking,
 ) -> Result<(Scenario, Violation), String> {
     let mut best = (runs.get(stage, failed), violation.clone());
+    shrinking.offer(&best.0, violation);
     // What a load costs depends on the number of nodes.
     let few = runs.with_at_most(FEWEST_PEERS).filter(|_| !best.0.setup.has_load());
     let count = runs.plan.runs;
@@ -151,6 +171,7 @@ async fn smallest(
     let (mut shrunk, mut effort) = (0, 0);
     for scenario in of_few.chain((failed..count).map(|number| runs.get(stage, number))) {
         let played = play_code(&scenario).await?;
+        shrinking.count_run();
         effort += played.effort();
         if effort > ADVANCE * EFFORT_PER_RUN {
             break;
@@ -158,7 +179,7 @@ async fn smallest(
         let Some(found) = played.violation.filter(|found| found.kind == violation.kind) else {
             continue;
         };
-        let small = shrink_in_turns(&scenario, &found).await;
+        let small = shrink_watched(&scenario, &found, shrinking).await;
         if small.0.setup.script.len() <= best.0.setup.script.len() {
             best = small;
         }
@@ -171,16 +192,42 @@ async fn smallest(
 }
 
 impl Failure {
-    /// Plays the run, and returns what its faults have done before the violation.
+    /// Returns its cause, and what else its faults have done before the violation, in the order of time.
     pub fn mishaps(&self) -> Vec<Mishap> {
-        let Ok(mut run) = self.scenario.start(Watch::ALL) else { return Vec::new() };
-        let mut mishaps = Mishaps::default();
+        let Explanation { cause, others, .. } = &self.explanation;
+        let mut all = Vec::from_iter(cause.iter().chain(others).cloned());
+        all.sort_short_by_key(|mishap| mishap.step);
+        all
+    }
+
+    /// Returns the smallest failure that a plan has found so far. This plays nothing, so it is not yet
+    /// [explained](Failure::explained).
+    #[doc(hidden)]
+    pub fn so_far(shrinking: &Shrinking) -> Option<Failure> {
+        Failure::new(&shrinking.first()?, shrinking.smallest()?).ok()
+    }
+
+    /// Plays the run twice: to see what has failed, and to find its cause.
+    #[doc(hidden)]
+    pub fn explained(mut self) -> Failure {
+        let start = |watch| self.scenario.start_alone(watch);
+        let (Ok(mut failed), Ok(mut run)) = (start(Watch::PROPERTIES), start(Watch::ALL)) else {
+            return self;
+        };
+        failed.run_to(self.violation.at, u64::MAX);
+        let mut inquiry = Inquiry::new(&*failed);
         while run.run_to(self.violation.at, 1) == 1
             && let Some(event) = run.event(run.step_count())
         {
-            mishaps.note(&mut *run, &event);
+            inquiry.note(&mut *run, &event);
+            if !event.broke.is_empty() {
+                break;
+            }
         }
-        mishaps.told(&*run)
+        self.explanation = inquiry.explanation(&*run);
+        self.scenario.poster =
+            self.explanation.cause.as_ref().map(|it| it.at).or(self.scenario.poster);
+        self
     }
 
     fn new(
@@ -193,7 +240,7 @@ impl Failure {
             [before, after] => format!("Shrunk from {before} to {after}."),
         };
         let scenario = Scenario { poster: Some(violation.at), ..scenario };
-        Ok(Failure { scenario, violation, sentence, shrunk })
+        Ok(Failure { scenario, violation, sentence, shrunk, explanation: Explanation::default() })
     }
 }
 
