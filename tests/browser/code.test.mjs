@@ -11,6 +11,7 @@ test('a failure is found in a worker, shared, and replayed with better code', as
   await open({ hash: linkTo(BROADCAST.replace('nodes=3', 'nodes=4')) });
   await Promise.all([page.waitForEvent('worker'), button(app, 'Try to break it').click()]);
   await verdict(app, /Shrunk from 4 nodes.* to [23] nodes.* It is on the stage/);
+  await sees(app, '#code-status', 'line 8 sent the message named above');
   const stages = await app().locator('.code-stages').innerText();
   assert.match(stages, /^No faults: 50 runs\nLate and repeated messages: 50 runs\nPartitions: run \d+ fails\nCrashes/);
   await sees(app, '.code-cost', /messages/);
@@ -19,10 +20,12 @@ test('a failure is found in a worker, shared, and replayed with better code', as
   const sentence = await app().locator('#code-verdict strong').innerText();
   const friend = await fresh();
   await friend.page.goto(await shareFailure(app));
-  await sees(friend.app, '#narration', sentence);
   await holds(friend.app, codeOf(BROADCAST));
   await sees(friend.app, '.code-mishap', /“gossip \d+” to n\d is lost/);
   await sees(friend.app, '.cm-sender', 'node.send(peer');
+  assert.ok(!(await friend.app().locator('#narration').innerText()).includes(sentence));
+  await button(friend.app, 'Go to the failure').click();
+  await sees(friend.app, '#narration', sentence);
   await friend.app().locator('.code-mishap', { hasText: 'is lost' }).getByRole('button').click();
   await sees(friend.app, '#code-status', 'line 8 sent this message');
 

@@ -50,6 +50,7 @@ test('a trial of slow code can be stopped, also without a worker', { clock: { re
   await sees(app, '.code-stages', /No faults: [1-9]\d* of 50 runs/);
   await button(app, 'Stop').click();
   await sees(app, '.code-stages', /stopped after \d+ of 50 runs/);
+  await sees(app, '#code-verdict', /has survived \d+ runs?; stopped/);
 });
 
 test('the code is edited in a sandboxed frame, and only read in a locked one', { sandbox: 'allow-scripts' }, async ({ open, app }) => {

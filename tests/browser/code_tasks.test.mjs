@@ -1,8 +1,8 @@
 // Lessons in which the reader writes code, and their grading.
 
-import { button, codeOf, example, holds, sees, shareFailure, verdict, write } from './code.mjs';
+import { button, chooseVersion, codeOf, editor, example, holds, sees, shareFailure, verdict, write } from './code.mjs';
 import { packed } from './hand_ins.mjs';
-import { assert, test } from './support.mjs';
+import { assert, eventually, test } from './support.mjs';
 
 const START = "node.on('echo', () => {});";
 const SOLUTION = codeOf(example('echo'));
@@ -44,7 +44,8 @@ ${SOLUTION}
 ## Recap
 Nodes answer.
 `.replaceAll('~~~', '```');
-const LINK = new URL(packed('#/l/', LESSON)).hash;
+const linkOf = (lesson) => new URL(packed('#/l/', lesson)).hash;
+const LINK = linkOf(LESSON);
 
 const file = (name, text) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
 
@@ -78,6 +79,52 @@ test('the solution of a task does not replace the reader’s draft', async ({ op
   await holds(app, '// mine');
 });
 
+test('a solution goes on into the next task, until there is a draft', async ({ open, app, page }) => {
+  const next = '## Again\nOnce more.\n\n```exercise\ngoal: Answer again.\nruns: 1\n```\n\n## Recap';
+  const mine = `// mine\n${SOLUTION}`;
+  await open({ hash: linkOf(LESSON.replace('## Recap', next)) });
+  await write(app, mine);
+  await button(app, 'Try to break it').click();
+  await sees(app, '#lesson-result', 'Done.');
+  await button(app, 'Next').click();
+  await sees(app, '.code-note', 'your solution of the previous task');
+  await holds(app, mine);
+
+  await chooseVersion(app, { label: 'The starting code' });
+  await page.reload();
+  await holds(app, SOLUTION);
+  await chooseVersion(app, { label: 'Your solution of the previous task' });
+  await holds(app, mine);
+});
+
+test('Stop keeps the failure that is being shrunk', { clock: { realSlices: true } }, async ({ open, app }) => {
+  // No run on three nodes fails, so the search for one takes long.
+  const lesson = LESSON.replace('nodes=1', 'nodes=4').replace('runs: 2', 'runs: 1000');
+  await open({ hash: linkOf(lesson) });
+  await write(app, `if (node.peers().length > 2) throw new Error('too many');
+setInterval(() => { for (let i = 0; i < 2_000; i++); }, 100);\n${SOLUTION}`);
+  await button(app, 'Try to break it').click();
+  await sees(app, '.code-stages', /Shrinking it… \d+ actions? left after \d+ run/);
+  await button(app, 'Stop').click();
+  await verdict(app, /too many.*Shrinking was stopped. It is on the stage/);
+  await sees(app, '#narration', 'too many');
+});
+
+for (const [width, height] of [[1366, 768], [390, 664], [720, 480]]) {
+  test(`long code has most of a window of ${width}×${height}, with the goal and the buttons`,
+    { viewport: { width, height } }, async ({ open, app }) => {
+      await open({ query: 'embed=1', hash: LINK });
+      await write(app, '// a line\n'.repeat(200));
+      await editor(app).press('x');
+      await app().locator('.code-side').evaluate((side) => side.scrollIntoView());
+      await eventually(async () => {
+        const boxes = ['.code-goal', '.code-editor', '#code-break'].map((it) => app().locator(it).boundingBox());
+        const [goal, code, last] = await Promise.all(boxes);
+        assert.ok(goal.y >= 0 && last.y + last.height <= height && code.height >= 0.65 * height, `${code.height}`);
+      });
+    });
+}
+
 test('code that was lucky with the task’s seeds fails with those of the grading', async ({ open, app, page }) => {
   await open({ hash: LINK });
   await write(app, `if (Math.random() < 0.2) throw new Error('unlucky');\n${SOLUTION}`);
@@ -104,4 +151,14 @@ test('the editor of lessons reports a solution that fails', async ({ open, app }
   await app().locator('#lesson-markdown').fill(LESSON.replace('req.body.echo', 'misspelt'));
   await sees(app, '.write-problems', 'misspelt is not defined');
   await holds(() => app().frameLocator('#lesson-preview'), START);
+});
+
+test('a lesson can be shared while its code is still being tested', { clock: { realSlices: true } }, async ({ open, app }) => {
+  const slow = `setInterval(() => { for (let i = 0; i < 2_000; i++); }, 100);\n${SOLUTION}`;
+  await open({ hash: '#/write' });
+  await app().locator('#lesson-markdown').fill(LESSON.replace('runs: 2', 'runs: 1000').replace(SOLUTION, slow));
+  await sees(app, '#lesson-verdict', 'Testing the code of “Echo” (1 of 1)');
+  await button(app, 'Share').click();
+  await sees(app, '.write-share button:enabled', 'SCORM');
+  await sees(app, '#lesson-verdict', 'Testing the code');
 });

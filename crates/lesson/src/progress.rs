@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::attempt::{Attempt, Verdict};
 use super::challenge::{Challenge, Design};
+use super::code::CodeTask;
 use super::direction::Direction;
 use super::results::{Record, Results};
 use super::{Answers, Exercise, FullLesson, Lesson, Step, Task, WrongAttempt};
@@ -303,6 +304,16 @@ impl Progress {
     /// The code that has solved the present code task, in this visit or an earlier one.
     pub fn solved_code(&self) -> Option<&str> {
         self.record()?.solution.as_ref()?.code().filter(|_| self.step().has_code_task())
+    }
+
+    /// The reader's solution of the previous code task, if the present one starts from the author's.
+    #[doc(hidden)]
+    pub fn carried_code(&self) -> Option<&str> {
+        let mut earlier = self.lesson.steps[..self.step].iter().enumerate().rev();
+        let (place, previous) = earlier.find_map(|(place, it)| Some((place, CodeTask::of(it)?)))?;
+        let continues = previous.solution?.trim() == CodeTask::of(self.step())?.start.trim();
+        let record = self.results.records.iter().find(|record| record.step == place)?;
+        record.solution.as_ref()?.code().filter(|_| continues)
     }
 
     /// The outcome of the present task, if it is decided.

@@ -29,6 +29,16 @@ pub struct Assignment {
     pub task: CodeTask,
     /// The reader's latest solution. A learning platform brings it to any browser.
     pub solved: RefCell<Option<String>>,
+    /// The reader's solution of the task that this one continues.
+    pub carried: Option<String>,
     /// Called with the code that was tried, and with the reason if it has not survived.
     pub onresult: Callback<(Rc<str>, Option<String>)>,
+}
+
+impl Assignment {
+    /// The code with which the editor opens, unless there is a draft.
+    pub fn first_code(&self) -> Rc<str> {
+        let solved = self.solved.borrow();
+        solved.as_ref().or(self.carried.as_ref()).unwrap_or(&self.task.start).as_str().into()
+    }
 }

@@ -7,7 +7,7 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::workbench::Workbench;
-use crate::fuzz::user_code::Mishap;
+use crate::fuzz::user_code::{Explanation, Mishap};
 use crate::player::code::transcript::Transcript;
 use crate::player::describe;
 use crate::player::scene::Selection;
@@ -51,7 +51,7 @@ pub fn verdict(bench: &Rc<Workbench>, transcript: &Transcript) -> Option<Html> {
                 <strong>{with_code(&violation.sentence)}</strong>
                 {mishaps(bench, transcript)}
                 <button type="button" class="link" onclick={go_to(bench, violation.step)}>
-                    {"Go to that moment"}
+                    {"Go to the failure"}
                 </button>
             </div>
         },
@@ -74,9 +74,12 @@ pub fn verdict(bench: &Rc<Workbench>, transcript: &Transcript) -> Option<Html> {
     })
 }
 
-/// What the faults have done before the violation. Each leads to its moment, and to its line.
+/// The cause of the violation, and what else the faults have done. Each leads to its moment, and to its
+/// line.
 pub fn mishaps(bench: &Rc<Workbench>, transcript: &Transcript) -> Html {
-    let all = transcript.violation.iter().flat_map(|violation| &violation.mishaps);
+    let Some(Explanation { cause, others, .. }) = transcript.explanation() else {
+        return Html::default();
+    };
     let row = |&Mishap { step, message, ref sentence, .. }| {
         let onclick = bench.on(move |bench| {
             show_step(bench, step);
@@ -88,7 +91,7 @@ pub fn mishaps(bench: &Rc<Workbench>, transcript: &Transcript) -> Html {
             </p>
         }
     };
-    all.map(row).collect()
+    cause.iter().chain(others).map(row).collect()
 }
 
 /// The output of `console.log`. A line leads to its event.
@@ -125,7 +128,6 @@ fn go_to(bench: &Rc<Workbench>, step: u64) -> Callback<MouseEvent> {
 }
 
 fn show_step(bench: &Workbench, step: u64) {
-    bench.store.send(Command::SelectLane(bench.staged().lane));
-    bench.store.send(Command::Seek(step));
+    bench.go_to(step);
     show_stage();
 }

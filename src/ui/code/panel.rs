@@ -1,4 +1,4 @@
-//! The editor with its buttons, and the results below them.
+//! The editor with its buttons, and the results.
 
 use std::rc::Rc;
 
@@ -18,6 +18,8 @@ use crate::ui::components::code::with_code;
 use crate::ui::components::lanes::titles;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, View, use_store};
+
+const KEYS: &str = "Ctrl+Enter runs the code. Escape and then Tab leaves the editor.";
 
 /// Properties of [`Panel`].
 #[derive(Properties, PartialEq)]
@@ -42,6 +44,11 @@ pub fn Panel(props: &PanelProps) -> Html {
     let others = use_memo((editable, bench.as_ref().map(|it| it.code()), run), |(bench, ..)| {
         bench.as_deref().map(versions::others).unwrap_or_default()
     });
+    let cause =
+        (*transcript).as_ref().and_then(|it| Some(it.borrow().explanation()?.cause.as_ref()?.step));
+    use_effect_with((bench.clone(), cause), |(bench, cause)| {
+        bench.iter().zip(cause).for_each(|(bench, step)| bench.on_cause(*step));
+    });
     let Some(bench) = bench else { return Html::default() };
 
     // The run's numbers of lines do not fit an edited text.
@@ -49,22 +56,14 @@ pub fn Panel(props: &PanelProps) -> Html {
     let transcript = (*transcript).as_ref().map(|it| it.borrow());
     let stop = transcript.as_ref().and_then(|it| it.error.clone()).filter(|_| is_staged);
     let sender = match transcript.as_ref().and_then(|it| suspect(it, view, *selection)) {
-        Some(line) => Some((line, "the message named below")),
+        Some(line) => Some((line, "the message named above")),
         None => sender(&bench, view, *selection).map(|line| match selection {
             Some(Selection::Message(_)) => (line, "this message"),
             _ => (line, "what has just arrived"),
         }),
     };
     let sender = sender.filter(|_| is_staged);
-    let status = match (bench.syntax_error(), sender) {
-        (Some((line, why)), _) => html! {
-            <span class="wrong">{format!("syntax error in line {line}")}<span class="sr">{": "}{why}</span></span>
-        },
-        (None, Some((line, what))) => {
-            html! { <span class="sender">{format!("line {line} sent {what}")}</span> }
-        }
-        (None, None) => html! { if !is_staged { {"edited since the last run"} } },
-    };
+    let state = if is_staged { bench.is_used().then_some("fresh") } else { Some("outdated") };
     html! {
         <div class="code-panel" lang="en" dir="ltr">
             {lanes(&bench)}
@@ -74,20 +73,38 @@ pub fn Panel(props: &PanelProps) -> Html {
                 if is_editable {
                     {buttons(&bench)}
                 }
-                <span id="code-status" role="status">{status}</span>
+                <span id="code-status" role="status">{status(&bench, sender)}</span>
+                if let Some(trial) = bench.trial().as_ref().filter(|trial| trial.is_running()) {
+                    {report::bar(trial)}
+                } else if is_editable {
+                    <span id="code-keys">{KEYS}</span>
+                }
             </div>
             if is_editable {
-                <div class={classes!("code-results", (!is_staged).then_some("outdated"))}>
+                <div class={classes!("code-results", state)}>
                     {versions::notice(&bench, &others).unwrap_or_default()}
                     {results(&bench, view, transcript.as_deref(), *shows_failure)}
                     <div class="code-more">
                         {versions::menu(&bench, &others)}
                         {scenario_buttons(&bench, view, *shows_failure)}
+                        {help(&bench)}
                     </div>
-                    {help(&bench)}
                 </div>
             }
         </div>
+    }
+}
+
+/// What the editor has marked, or that its text has not run.
+fn status(bench: &Workbench, sender: Option<(u32, &str)>) -> Html {
+    match (bench.syntax_error(), sender) {
+        (Some((line, why)), _) => html! {
+            <span class="wrong">{format!("syntax error in line {line}")}<span class="sr">{": "}{why}</span></span>
+        },
+        (None, Some((line, what))) => {
+            html! { <span class="sender">{format!("line {line} sent {what}")}</span> }
+        }
+        (None, None) => html! { if !bench.is_staged() { {"edited since the last run"} } },
     }
 }
 
@@ -104,17 +121,19 @@ fn use_workbench(mode: &Mode) -> Option<Rc<Workbench>> {
     // Its trial must not put a failure on the stage of other code.
     use_effect_with(bench.clone(), |bench| {
         let bench = bench.clone();
-        move || bench.iter().for_each(|bench| bench.stop_trial())
+        move || bench.iter().for_each(|bench| bench.abandon_trial())
     });
     bench
 }
 
-/// At a violation, the line of the message that a fault has hit first. The answer that has just arrived only
-/// shows the damage.
+/// At a violation and at its cause, the line of the message that a fault has hit. The answer that has just
+/// arrived only shows the damage.
 fn suspect(transcript: &Transcript, view: &View, selection: Option<Selection>) -> Option<u32> {
     let violation = transcript.violation.as_ref().filter(|_| selection.is_none())?;
-    let line = violation.mishaps.first()?.line?;
-    (view.event.as_ref()?.step == violation.step).then_some(line)
+    let cause = transcript.explanation()?.cause.as_ref()?;
+    cause.line.filter(|_| {
+        view.event.as_ref().is_some_and(|it| [cause.step, violation.step].contains(&it.step))
+    })
 }
 
 /// The line that has sent the selected message. Once that has left the stage, the message at whose
@@ -183,13 +202,13 @@ fn results(
     html! {
         <>
             if let Some(advice) = advice(&bench.code()) {
-                <p class="code-note">{with_code(&advice)}</p>
+                <p class="code-note code-notice">{with_code(&advice)}</p>
             }
             if !bench.is_staged() && verdict.is_some() {
-                <p class="code-note">{"Before your edit:"}</p>
+                <p class="code-note code-before">{"Before your edit:"}</p>
             }
-            {trial.as_ref().map(report::stages).unwrap_or_default()}
             <div id="code-verdict" role="status">{verdict}</div>
+            {trial.as_ref().map(report::stages).unwrap_or_default()}
             {transcript.map(|it| output::console(bench, view, it)).unwrap_or_default()}
             {trial.as_ref().map(report::cost).unwrap_or_default()}
         </>
@@ -221,22 +240,20 @@ fn scenario_buttons(bench: &Rc<Workbench>, view: &View, shows_failure: bool) -> 
 fn help(bench: &Workbench) -> Html {
     let bodies = bench.opened.entry.workload.map_or(&[][..], |workload| workload.bodies);
     html! {
-        <>
-            <details class="code-help">
-                <summary>{"Requests, answers and help"}</summary>
-                for [request, answer] in bodies {
-                    <p><code>{*request}{" → "}{with_code(answer)}</code></p>
-                }
-                <p>{with_code("Every node runs this code. Type `node.` to see what it can do. \
-                               `console.log` prints below the editor.")}</p>
-                if bench.store.page().query.links {
-                    <p class="needs-site">
-                        <a class="link" href="docs/own-code/" target="_blank">{"Your own code"}</a>{" · "}
-                        <a class="link" href="docs/node-interface/" target="_blank">{"The node’s interface"}</a>
-                    </p>
-                }
-            </details>
-            <p id="code-keys">{"Ctrl+Enter runs the code. Escape and then Tab leaves the editor."}</p>
-        </>
+        <details class="code-help">
+            <summary>{"Requests, answers and help"}</summary>
+            for [request, answer] in bodies {
+                <p><code>{*request}{" → "}{with_code(answer)}</code></p>
+            }
+            <p>{with_code("Every node runs this code. Type `node.` to see what it can do. \
+                           `console.log` prints below the editor.")}</p>
+            <p class="code-keys">{KEYS}</p>
+            if bench.store.page().query.links {
+                <p class="needs-site">
+                    <a class="link" href="docs/own-code/" target="_blank">{"Your own code"}</a>{" · "}
+                    <a class="link" href="docs/node-interface/" target="_blank">{"The node’s interface"}</a>
+                </p>
+            }
+        </details>
     }
 }

@@ -24,13 +24,27 @@ pub fn stages(trial: &Trial) -> Html {
     html! { <ol class="code-stages" aria-label="Kinds of fault">{for rows}</ol> }
 }
 
+/// A bar for all runs. Nobody knows how long shrinking takes.
+pub fn bar(trial: &Trial) -> Html {
+    let all = u64::from(trial.job.plan.runs) * trial.job.plan.stages.len() as u64;
+    let done = (!trial.progress.has_failed).then(|| runs_done(trial).to_string());
+    html! { <progress aria-label="Random runs" max={all.to_string()} value={done} /> }
+}
+
+fn runs_done(Trial { job, progress, .. }: &Trial) -> u64 {
+    u64::from(job.plan.runs) * progress.survived as u64 + u64::from(progress.runs)
+}
+
 /// Returns the class of a stage, and the words after its title.
 fn state(trial: &Trial, place: usize) -> (&'static str, String) {
     let (runs, all) = (trial.progress.runs, trial.job.plan.runs);
     match place.cmp(&trial.progress.survived) {
         Ordering::Less => ("survived", format!(": {}", counted(all.into(), "run"))),
         Ordering::Equal => match (trial.progress.has_failed, trial.is_running()) {
-            (true, true) => ("failed", format!(": run {runs} fails. Shrinking it…")),
+            (true, true) => {
+                let words = trial.so_far.as_ref().map_or("", |it| &it.words);
+                ("failed", format!(": run {runs} fails. Shrinking it… {words}"))
+            }
             (true, false) => ("failed", format!(": run {runs} fails")),
             (false, true) => ("running", format!(": {runs} of {all} runs")),
             (false, false) => ("open", format!(": stopped after {runs} of {all} runs")),
@@ -41,7 +55,11 @@ fn state(trial: &Trial, place: usize) -> (&'static str, String) {
 
 /// The result, once there is one. A failure counts only while it is on the stage, and so has a transcript.
 pub fn result(bench: &Rc<Workbench>, trial: &Trial, shown: Option<&Transcript>) -> Option<Html> {
-    let Status::Ended(end) = &trial.status else { return None };
+    let end = match &trial.status {
+        Status::Running { .. } => return None,
+        Status::Stopped => return Some(stopped(trial)),
+        Status::Ended(end) => end,
+    };
     match end {
         Ok(Outcome { failure: Some(it), .. }) => shown.map(|shown| failure(bench, it, shown)),
         Ok(Outcome { nodes, .. }) => Some(survival(trial, *nodes)),
@@ -69,22 +87,34 @@ fn failure(bench: &Rc<Workbench>, failure: &Failure, transcript: &Transcript) ->
         bench.store.send(Command::Watch);
         show_stage();
     });
+    let at = failure.at;
+    let go_to_failure = bench.on(move |bench| {
+        bench.store.send(Command::Select(None));
+        bench.store.send(Command::SeekTime(at));
+        show_stage();
+    });
     html! {
         <div class="code-card failed">
             <strong>{with_code(&failure.sentence)}</strong>
             {mishaps(bench, transcript)}
-            <p>{&failure.shrunk}{" It is on the stage."}</p>
+            <button type="button" class="link" onclick={go_to_failure}>{"Go to the failure"}</button>
             <button type="button" class="link" onclick={watch}>{"Watch it from the start"}</button>
             <button type="button" class="link" aria-haspopup="dialog"
                 onclick={bench.store.on(Command::Dialog(Some(Dialog::Share)))}>
                 {"Share this failure"}
             </button>
+            <p>{&failure.shrunk}{" It is on the stage."}</p>
         </div>
     }
 }
 
+fn stopped(trial: &Trial) -> Html {
+    let runs = counted(runs_done(trial), "run");
+    html! { <div class="code-card stopped"><strong>{format!("The code has survived {runs}; stopped.")}</strong></div> }
+}
+
 fn survival(trial: &Trial, nodes: u32) -> Html {
-    let runs = counted(u64::from(trial.job.plan.runs) * trial.progress.survived as u64, "run");
+    let runs = counted(runs_done(trial), "run");
     let undecided = u64::from(trial.progress.undecided);
     html! {
         <div class="code-card survived">

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 use yew::Callback;
 
+use crate::fuzz::shrink::Shrinking;
 use crate::fuzz::user_code::{self, Plan, Progress};
 use crate::scenario::parse_full;
 use crate::types::Time;
@@ -17,6 +18,7 @@ pub struct Trial {
     pub code: Rc<str>,
     pub job: Job,
     pub progress: Progress,
+    pub so_far: Option<SoFar>,
     pub status: Status,
 }
 
@@ -25,6 +27,7 @@ pub enum Status {
     Running {
         _work: Running,
     },
+    /// Before any run had failed.
     Stopped,
     Ended(Result<Outcome, String>),
 }
@@ -41,8 +44,18 @@ pub struct Job {
 #[derive(Serialize, Deserialize)]
 pub struct Update {
     pub progress: Progress,
+    pub so_far: Option<SoFar>,
     /// The error says why the code cannot be tried.
     pub end: Option<Result<Outcome, String>>,
+}
+
+/// A failure that is being shrunk.
+#[derive(Serialize, Deserialize)]
+pub struct SoFar {
+    /// How far that has come.
+    pub words: String,
+    /// The outcome if the trial is stopped now.
+    pub outcome: Outcome,
 }
 
 /// A [`user_code::Outcome`] that can leave a worker.
@@ -58,7 +71,10 @@ pub struct Outcome {
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Failure {
     pub text: String,
+    /// The time of the violation.
     pub at: Time,
+    /// The step of its cause, if that is known.
+    pub cause: Option<u64>,
     pub sentence: String,
     pub shrunk: String,
 }
@@ -74,28 +90,53 @@ impl Task for Job {
     type Update = Update;
 
     async fn work(self, slices: Slices, report: Callback<Update>) {
-        let progress = Cell::default();
-        let report = |end| report.emit(Update { progress: progress.get(), end });
+        let fail = |why| {
+            report.emit(Update {
+                progress: Progress::default(),
+                so_far: None,
+                end: Some(Err(why)),
+            });
+        };
         if !loading::load_for_text(&self.text).await {
-            let why = "could not load the engine; check the connection and try again";
-            return report(Some(Err(why.to_string())));
+            return fail("could not load the engine; check the connection and try again".into());
         }
-        if let Some(end) = slices.run(self.outcome(&progress), || report(None)).await {
-            report(Some(end));
+        let scenario = match parse_full(&self.text) {
+            Ok(scenario) => scenario,
+            Err(errors) => return fail(errors[0].message.clone()),
+        };
+
+        let (progress, shrinking) = (Cell::default(), Shrinking::default());
+        let nodes = scenario.setup.params.servers;
+        let report = |so_far, end| report.emit(Update { progress: progress.get(), so_far, end });
+        let work = user_code::run_watched(&scenario, &self.plan, &progress, &shrinking);
+        if let Some(end) = slices.run(work, || report(SoFar::of(&shrinking, nodes), None)).await {
+            let outcome = |it: user_code::Outcome| Outcome {
+                nodes,
+                cost: it.cost,
+                failure: it.failure.map(Failure::of),
+            };
+            report(None, Some(end.map(outcome)));
         }
     }
 }
 
-impl Job {
-    async fn outcome(&self, progress: &Cell<Progress>) -> Result<Outcome, String> {
-        let scenario = parse_full(&self.text).map_err(|errors| errors[0].message.clone())?;
-        let outcome = user_code::run(&scenario, &self.plan, progress).await?;
-        let failure = outcome.failure.map(|failure| Failure {
+impl SoFar {
+    fn of(shrinking: &Shrinking, nodes: u32) -> Option<SoFar> {
+        let mut failure = Failure::of(user_code::Failure::so_far(shrinking)?);
+        failure.shrunk += " Shrinking was stopped.";
+        let outcome = Outcome { nodes, cost: Vec::new(), failure: Some(failure) };
+        Some(SoFar { words: shrinking.words()?, outcome })
+    }
+}
+
+impl Failure {
+    fn of(failure: user_code::Failure) -> Failure {
+        Failure {
             text: failure.scenario.to_text(),
             at: failure.violation.at,
+            cause: failure.explanation.cause.map(|cause| cause.step),
             sentence: failure.sentence,
             shrunk: failure.shrunk,
-        });
-        Ok(Outcome { nodes: scenario.setup.params.servers, cost: outcome.cost, failure })
+        }
     }
 }

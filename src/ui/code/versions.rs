@@ -5,6 +5,7 @@ use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+use super::assignment::Assignment;
 use super::storage::minute;
 use super::workbench::Workbench;
 use crate::lesson::code::code_in;
@@ -32,12 +33,12 @@ pub fn others(bench: &Workbench) -> Vec<Version> {
         given("The starting code", &start),
         given("The code on the stage", &bench.staged().code),
     ];
-    all.extend(match bench.assignment() {
-        Some(assignment) => {
-            assignment.solved.borrow().as_ref().map(|code| given("Your solution", code))
-        }
-        None => Some(given("The code as it was opened", &bench.opened.code)),
-    });
+    if let Some(Assignment { solved, carried, .. }) = bench.assignment() {
+        all.extend(solved.borrow().iter().map(|code| given("Your solution", code)));
+        all.extend(carried.iter().map(|code| given("Your solution of the previous task", code)));
+    } else {
+        all.push(given("The code as it was opened", &bench.opened.code));
+    }
     for draft in bench.drafts().all() {
         all.push(Version { label: label(draft), code: draft.code.clone(), is_draft: true });
     }
@@ -77,14 +78,20 @@ pub fn menu(bench: &Rc<Workbench>, versions: &Rc<Vec<Version>>) -> Html {
     }
 }
 
-/// Tells a reader who has just arrived that the editor shows a draft, or that there is one.
+/// Tells a reader who has just arrived that the editor shows their own code, or that there is a draft.
 pub fn notice(bench: &Rc<Workbench>, versions: &[Version]) -> Option<Html> {
     let (text, button, code) = if bench.is_used() {
         let text = "This page cannot store your draft. Copy it before you leave.";
-        return storage::has_refused().then(|| html! { <p class="code-note">{text}</p> });
+        return storage::has_refused()
+            .then(|| html! { <p class="code-note code-notice">{text}</p> });
     } else if bench.is_staged() {
         let latest = versions.iter().find(|version| version.is_draft)?;
         (format!("You have a draft: {}.", latest.label), "Open it", latest.code.as_str().into())
+    } else if let Some(Assignment { carried: Some(carried), task, .. }) = bench.assignment()
+        && **carried == *bench.code()
+    {
+        let text = "This is your solution of the previous task.";
+        (text.to_string(), "Use the starting code", task.start.as_str().into())
     } else {
         let text = "This is your draft. Until you run it, the stage has other code.";
         (text.to_string(), "Show that code", bench.staged().code)
@@ -94,7 +101,7 @@ pub fn notice(bench: &Rc<Workbench>, versions: &[Version]) -> Option<Html> {
         browser::focus_in_place("code-run");
     });
     Some(html! {
-        <p class="code-note">{text}{" "}<button type="button" class="link" {onclick}>{button}</button></p>
+        <p class="code-note code-notice">{text}{" "}<button type="button" class="link" {onclick}>{button}</button></p>
     })
 }
 

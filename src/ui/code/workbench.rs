@@ -32,6 +32,8 @@ pub struct Workbench {
     is_used: Cell<bool>,
     syntax_error: RefCell<Option<(u32, String)>>,
     trial: RefCell<Option<Trial>>,
+    /// True while the stage shows a failure whose cause is still looked for.
+    awaits_cause: Cell<bool>,
 }
 
 impl PartialEq for Workbench {
@@ -48,13 +50,23 @@ impl Workbench {
         let code = match (&mode, drafts.at(&place)) {
             (Mode::Read, _) | (Mode::Free, None) => opened.code.clone(),
             (_, Some(draft)) => draft.code.as_str().into(),
-            (Mode::Task(it), None) => {
-                it.solved.borrow().as_deref().unwrap_or(&it.task.start).into()
-            }
+            (Mode::Task(it), None) => it.first_code(),
         };
         let (code, place) = (RefCell::new(code), RefCell::new(place));
-        let (former, is_used, syntax_error, trial) = Default::default();
-        Workbench { store, mode, opened, redraw, code, former, place, is_used, syntax_error, trial }
+        let (former, is_used, syntax_error, trial, awaits_cause) = Default::default();
+        Workbench {
+            store,
+            mode,
+            opened,
+            redraw,
+            code,
+            former,
+            place,
+            is_used,
+            syntax_error,
+            trial,
+            awaits_cause,
+        }
     }
 
     /// Returns false if the page has gone on to other code.
@@ -183,20 +195,47 @@ impl Workbench {
         let bench = Rc::downgrade(self);
         let report = move |update| bench.upgrade().map_or((), |bench| bench.on_update(update));
         let status = Status::Running { _work: worker::start(job.clone(), report.into()) };
-        self.trial.replace(Some(Trial { code, job, progress: Default::default(), status }));
+        let (progress, so_far) = Default::default();
+        self.trial.replace(Some(Trial { code, job, progress, so_far, status }));
         self.redraw.force_update();
     }
 
+    /// Ends the trial with the smallest failure so far, if it has one.
     pub fn stop_trial(&self) {
+        let found =
+            self.trial.borrow_mut().as_mut().and_then(|it| Some((it.progress, it.so_far.take()?)));
+        match found {
+            Some((progress, it)) => {
+                self.on_update(Update { progress, so_far: None, end: Some(Ok(it.outcome)) })
+            }
+            None => self.abandon_trial(),
+        }
+    }
+
+    /// Ends the trial, and leaves the stage alone.
+    pub fn abandon_trial(&self) {
         if let Some(trial) = self.trial.borrow_mut().as_mut().filter(|trial| trial.is_running()) {
             trial.status = Status::Stopped;
         }
         self.redraw.force_update();
     }
 
-    fn on_update(&self, Update { progress, end }: Update) {
+    /// Takes the step of the cause of the run on the stage.
+    pub fn on_cause(&self, step: u64) {
+        if self.awaits_cause.take() {
+            self.go_to(step);
+        }
+    }
+
+    /// Shows an event of the run with this code.
+    pub fn go_to(&self, step: u64) {
+        self.store.send(Command::SelectLane(self.staged().lane));
+        self.store.send(Command::Seek(step));
+    }
+
+    fn on_update(&self, Update { progress, so_far, end }: Update) {
         let Some(mut trial) = self.trial.borrow_mut().take_if(|it| it.is_running()) else { return };
-        trial.progress = progress;
+        (trial.progress, trial.so_far) = (progress, so_far);
         if let Some(end) = end {
             if let Ok(outcome) = &end {
                 match &outcome.failure {
@@ -217,7 +256,11 @@ impl Workbench {
     fn show_failure(&self, job: &Job, failure: &Failure) {
         Origin { tried: job.text.clone(), failure: failure.text.clone() }.save(self.opened.entry);
         self.put_on_stage(self.staged().moved_to(&failure.text, &self.text()), "Show the failure");
-        self.store.send(Command::SeekTime(failure.at));
+        self.awaits_cause.set(failure.cause.is_none());
+        match failure.cause {
+            Some(step) => self.go_to(step),
+            None => self.store.send(Command::SeekTime(failure.at)),
+        }
     }
 
     /// Shows how the run ends with code that works. A task's explanation is about its own scenario.
@@ -235,6 +278,7 @@ impl Workbench {
         self.store.send(Command::Seek(0));
         self.store.send(Command::Revise { text, what: what.to_string() });
         self.is_used.set(true);
+        self.awaits_cause.set(false);
 
         // A trial is about the code on the stage, and a draft follows that code.
         let staged = self.staged();

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::raw;
 use super::visit::Visit;
 use crate::lesson::Task;
 use crate::lesson::code::CodeTask;
@@ -24,7 +25,13 @@ pub fn use_editor(visit: &Rc<Visit>) -> Option<Html> {
     };
     shell.has_code.then(|| {
         html! {
-            <aside class="code-side" aria-label="Code"><Code {view} {shell} {mode} /></aside>
+            <aside class="code-side" aria-label="Code">
+                // The text of the step may have scrolled away. Screen readers have the goal there.
+                if let Task::Exercise(exercise) = &progress.step().task {
+                    <p class="code-goal" inert=true>{raw(&exercise.goal)}</p>
+                }
+                <Code {view} {shell} {mode} />
+            </aside>
         }
     })
 }
@@ -37,6 +44,7 @@ fn assignment(visit: &Rc<Visit>) -> Option<Assignment> {
         key: format!("{} {}", progress.lesson().id, step.title),
         title: step.title.clone(),
         solved: progress.solved_code().map(String::from).into(),
+        carried: progress.carried_code().map(String::from),
         onresult: Callback::from(move |(code, failure): (Rc<str>, _)| {
             judged.conclude_code(&code, failure);
         }),

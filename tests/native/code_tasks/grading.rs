@@ -15,7 +15,7 @@ use interleave::scenario::link::open_full;
 use interleave::sim::rng::Rng;
 
 use super::{edited, example, read, solution, task};
-use crate::scenario_cli::{interleave_with, out};
+use crate::scenario_cli::{interleave_with, out, remarks};
 
 fn visit(text: &str, stored: Option<Results>) -> Progress {
     Progress::of(Rc::new(read(text)), 0, stored, 0)
@@ -37,12 +37,30 @@ fn rows(text: &str, codes: &[&str], flags: &[&str]) -> Vec<String> {
     let links = String::from_iter(codes.iter().map(|code| link_of(text, code) + "\n"));
     let lesson = link::encode(text).expect("a link");
     let output = interleave_with(&[&["grade", &lesson, "-"], flags].concat(), links.as_bytes());
-    assert_eq!((output.status.code(), &*String::from_utf8_lossy(&output.stderr)), (Some(0), ""));
+    assert_eq!((output.status.code(), &*remarks(&output)), (Some(0), ""));
     out(&output)
         .lines()
         .skip(1)
         .filter_map(|row| Some(row.splitn(3, ',').last()?.to_string()))
         .collect()
+}
+
+#[test]
+fn a_solution_is_carried_into_a_task_that_starts_from_the_authors() {
+    let task = "```exercise\ngoal: Do more.\nruns: 1\n```\n";
+    let steps =
+        format!("## Read\nText.\n\n## Go on\n{task}\n## Anew\n```js start\n// new\n```\n\n{task}");
+    let text = format!("{}\n{steps}", example());
+    let carried = |results: Option<Results>, step| {
+        let progress = Progress::of(Rc::new(read(&text)), step, results, 0);
+        progress.carried_code().map(String::from)
+    };
+    let solved = || Some(claim(&text, "mine"));
+    assert_eq!(
+        [0, 1, 2, 3].map(|step| carried(solved(), step)),
+        [None, None, Some("mine".into()), None]
+    );
+    assert_eq!(carried(None, 2), None);
 }
 
 #[test]
