@@ -6,6 +6,7 @@ use clap::Args;
 use serde_json::{Value, json};
 
 use super::input::{self, Loaded};
+use super::lesson::Depth;
 use super::progress::Progress;
 use super::{Out, Verdict, course, lesson, properties, remark};
 use crate::protocols::blocks::phrases::counted;
@@ -101,6 +102,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
             (false, Err(_)) => {}
         }
         out.finish()?;
+        progress.describe(|| "Checking".to_string());
         progress.advance();
     }
 
@@ -126,8 +128,12 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
 fn check(name: &str, progress: &Progress) -> Result<Checked, Vec<String>> {
     let input = match input::load_any(name)? {
         Loaded::Scenario(input) => input,
-        Loaded::Lesson(text) => return Ok(Checked::Lesson(lesson::check(&text, Some(progress)))),
-        Loaded::Course(text) => return Ok(Checked::Course(course::check(&text, Some(progress)))),
+        Loaded::Lesson(text) => {
+            return Ok(Checked::Lesson(lesson::check(&text, Depth::Code, progress)));
+        }
+        Loaded::Course(text) => {
+            return Ok(Checked::Course(course::check(&text, Depth::Code, progress)));
+        }
     };
     let scenario = &input.scenario;
     let reports = run::run_lanes(scenario).map_err(|error| vec![format!("{name}: {error}")])?;

@@ -5,6 +5,7 @@ use std::path::Path;
 use serde_json::{Value, json};
 
 use super::input::{self, Loaded};
+use super::lesson::Depth;
 use super::progress::Progress;
 use super::{Out, lesson};
 use crate::lesson::course::{self, Course, Reading, link};
@@ -35,12 +36,12 @@ pub fn load(word: &str) -> Option<Result<Course, String>> {
     }
 }
 
-/// Reads a course, and plays its own lessons. With a `progress`, it also tests the code of their tasks.
-pub fn check(text: &str, progress: Option<&Progress>) -> Checked {
+/// Reads a course, and plays its own lessons.
+pub fn check(text: &str, depth: Depth, progress: &Progress) -> Checked {
     let Reading { course, is_refused } = Reading::of(text, TEXTS);
     let mut problems = Vec::new();
     for (place, step) in course.own_steps() {
-        let found = lesson::review_step(&course.lessons[place], step, progress);
+        let found = lesson::review_step(&course.lessons[place], step, depth, progress);
         problems.extend(found.into_iter().map(|problem| course.locate(place, problem)));
     }
     let problems = course.with_advice(problems);
@@ -50,7 +51,7 @@ pub fn check(text: &str, progress: Option<&Progress>) -> Checked {
 
 /// Returns the link of a course that has no errors. Prints all errors but the last, which it returns.
 pub fn link(word: &str, text: &str) -> Result<String, String> {
-    match check(text, None) {
+    match check(text, Depth::Steps, &Progress::spinner()) {
         checked if checked.passed() => {
             link::encode(text).map_err(|error| format!("{}: {error}", lesson::name(word)))
         }

@@ -20,6 +20,15 @@ use crate::scenario::diagnostic::{nearest, quote, words_of};
 use crate::scenario::encoding;
 use crate::scenario::link::lesson_id;
 
+/// How much of a lesson is checked.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Depth {
+    /// Its steps are played.
+    Steps,
+    /// The code of its tasks is tested too, which may take minutes.
+    Code,
+}
+
 /// A lesson that was played.
 pub struct Checked {
     /// Its errors and advice.
@@ -75,39 +84,48 @@ pub fn is_file(path: &Path) -> bool {
         })
 }
 
-/// Reads and plays a lesson. With a `progress`, it also tests the code of its tasks.
-pub fn check(markdown: &str, progress: Option<&Progress>) -> Checked {
+/// Reads and plays a lesson.
+pub fn check(markdown: &str, depth: Depth, progress: &Progress) -> Checked {
     let Reading { lesson, refusal } = own::reading(markdown);
-    let steps = (0..lesson.steps.len()).flat_map(|step| review_step(&lesson, step, progress));
+    let steps =
+        (0..lesson.steps.len()).flat_map(|step| review_step(&lesson, step, depth, progress));
     let problems = lesson.with_advice(steps.collect());
     Checked { problems, steps: refusal.is_none().then_some(lesson.steps.len()) }
 }
 
-/// The same for one step. Testing its code may take minutes.
-pub fn review_step(lesson: &FullLesson, place: usize, progress: Option<&Progress>) -> Vec<Problem> {
-    let (step, problems) = (&lesson.steps[place], lesson.review_step(place));
-    let Some((progress, task)) = progress.zip(CodeTask::of(step)) else { return problems };
-    progress.log_without_terminal();
+/// The same for one step.
+pub fn review_step(
+    lesson: &FullLesson,
+    place: usize,
+    depth: Depth,
+    progress: &Progress,
+) -> Vec<Problem> {
+    let step = &lesson.steps[place];
+    let (title, task) = (quote(&step.title), CodeTask::of(step));
+    if task.is_some() {
+        progress.log_without_terminal();
+    }
+    progress.describe(|| format!("Playing {title}"));
+    let problems = lesson.review_step(place);
+    let Some(task) = task.filter(|_| depth == Depth::Code) else { return problems };
+
     let runs = Cell::default();
     let mut work = pin!(lesson.with_code_tested(place, problems, &runs));
-    let problems = loop {
+    loop {
         if let Poll::Ready(problems) = turn(work.as_mut()) {
-            break problems;
+            return problems;
         }
         let runs = runs.get();
         if let Some(stage) = task.plan.stages.get(runs.survived) {
-            let title = quote(&step.title);
             progress.describe(|| format!("Testing {title}: {}, run {}", stage.id(), runs.runs));
         }
-    };
-    progress.describe(|| "Checking".to_string());
-    problems
+    }
 }
 
 /// Returns the link of a lesson that has no errors. Prints all errors but the last, which it returns.
 pub fn link(word: &str, markdown: &str) -> Result<String, String> {
     let named = |error: &String| format!("{}: {error}", name(word));
-    match check(markdown, None).lines(true) {
+    match check(markdown, Depth::Steps, &Progress::spinner()).lines(true) {
         errors if errors.is_empty() => link::encode(markdown).map_err(|error| named(&error)),
         errors => Err(input::last_of(errors.iter().map(named).collect())),
     }

@@ -203,6 +203,15 @@ fn another_failure_opens_at_its_best_mishap_and_an_error_at_itself() {
 }
 
 #[test]
+fn a_broken_invariant_comes_before_the_answer_that_it_spoils() {
+    let run = "own_broadcast nodes=3 clients=3; at 1s c1 broadcast 7; at 2s crash n3; \
+        at 3s restart n3; at 9s c3 read";
+    let asserts = "console.assert(!node.disk.get('up'), 'it forgets'); node.disk.set('up', true);";
+    assert!(explain(run, &broadcast(ONCE)).cause.is_some());
+    assert!(explain(run, &format!("{asserts}\n{}", broadcast(ONCE))).cause.is_none());
+}
+
+#[test]
 fn the_poster_of_a_counterexample_is_its_cause() {
     let scenario = read(&example("broadcast"));
     let outcome = finish(user_code::run(&scenario, &Plan::default(), &Cell::default()));
