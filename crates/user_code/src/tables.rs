@@ -146,7 +146,7 @@ pub const INFO: Info = Info {
     title: "",
     summary: "",
     reference: "Maelstrom, doc/workloads.md",
-    revision: 2,
+    revision: 3,
     servers: Count { default: 3, min: 1, max: 32 },
     clients: Count { default: 3, min: 0, max: 62 },
     params: Param::INFOS,
