@@ -24,8 +24,8 @@ pub struct Options {
     /// A JavaScript file, in place of the code of the scenario or of the workload's example
     #[arg(long, value_name = "FILE")]
     code: Option<String>,
-    /// The kinds of fault in their order: none, messages, partitions, crashes, clocks, disks
-    /// [default: all but disks]
+    /// The kinds of fault in their order: none, messages, partitions, crashes, clocks, disks; timed
+    /// (the others, timed to messages) and five (the same with five nodes) [default: all but disks]
     #[arg(long, value_name = "KINDS", value_delimiter = ',', value_parser = stage)]
     faults: Vec<Stage>,
 }
@@ -60,9 +60,8 @@ pub fn run(
 ) -> Result<Verdict, String> {
     let scenario = load(word, options.code.as_deref())?;
     scenario.setting_warnings().iter().for_each(|warning| remark(&format!("warning: {warning}")));
-    if !options.faults.is_empty() {
-        plan.stages = options.faults;
-    }
+    plan.stages =
+        if options.faults.is_empty() { Plan::thorough(&scenario).stages } else { options.faults };
 
     let (progress, runs) = (Cell::default(), u64::from(plan.runs));
     let done = |it: user_code::Progress| it.survived as u64 * runs + u64::from(it.runs);

@@ -188,7 +188,6 @@ impl Entry {
     }
 
     /// The same with its own type, for a run that is driven from outside.
-    #[cfg(not(target_arch = "wasm32"))]
     #[doc(hidden)]
     pub fn start_run(&self, setup: Setup, watch: Watch) -> Result<Run, String> {
         Run::of(self.kind, setup, watch).map_err(|(_, message)| message)

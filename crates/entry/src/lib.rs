@@ -4,16 +4,18 @@
 //! Each family lists its engines with [`family!`], so their code is compiled in its crate.
 
 mod family;
+mod deed;
 mod workload;
 mod entry;
 mod listing;
 
 mod compat;
 
+pub use deed::{Cause, Deed, Dispatch, Shape};
 pub use entry::{Entry, Fuzzing, GivenError};
 pub use family::Family;
 pub use listing::{Listing, Location};
-pub use workload::{Available, CLIENT_TIMEOUT, Terms, WorkloadInfo};
+pub use workload::{Aim, Available, CLIENT_TIMEOUT, Terms, WorkloadInfo};
 
 #[cfg(target_arch = "wasm32")]
 #[doc(hidden)]

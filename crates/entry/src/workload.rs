@@ -1,8 +1,10 @@
 //! What the parser and the fuzzer know about a workload for the user's code.
 
+use super::deed::Deed;
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_sim::info::Params;
 use interleave_sim::rng::Rng;
+use interleave_sim::run::Run;
 
 /// How long a client waits for its answer, unless the scenario says otherwise.
 pub const CLIENT_TIMEOUT: Time = SECOND;
@@ -23,12 +25,26 @@ pub struct WorkloadInfo {
     pub is_like_probe: fn(&Params, &str) -> bool,
     /// The words of a random operation, given its number in the run.
     pub operation: fn(&Params, u64, &mut Rng) -> String,
+    /// The same for an operation with an aim.
+    pub aimed: fn(&Params, u64, Aim, &mut Rng) -> String,
     /// What one client at each node sends in turn, when so many random operations have settled. It is
     /// empty if Maelstrom has no final phase.
     pub last_requests: fn(&Params, u64) -> Vec<String>,
     pub terms: fn(&Params) -> Terms,
+    /// The latest event of a node.
+    pub deed: fn(&Run, NodeId) -> Option<&Deed>,
     /// Says how to get the interpreter, if the program lacks it.
     pub availability: fn() -> Result<(), String>,
+}
+
+/// What an operation is for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Aim {
+    /// It shows what a node knows of the latest updates.
+    Read,
+    Update,
+    /// An update that depends on what it finds, such as `cas`, if the workload has one.
+    Conditional,
 }
 
 /// What the settings demand of the code.

@@ -7,7 +7,9 @@ use serde::de::{Deserializer, MapAccess, Visitor};
 use serde_json::Value as Json;
 
 use super::exact::{Exact, raw_fields};
+use interleave_entry::Shape;
 use interleave_model::view::writing::is_hidden;
+use interleave_sim::digest::Digest;
 
 pub const NOT_SUPPORTED: i64 = 10;
 pub const MALFORMED: i64 = 12;
@@ -76,6 +78,18 @@ impl Body {
 
     pub fn kind(&self) -> &str {
         self.get("type").and_then(Json::as_str).unwrap_or("untyped")
+    }
+
+    pub fn shape(&self) -> Shape {
+        let mut form = Digest::default();
+        for (_, value) in &self.fields {
+            match value {
+                Json::Bool(flag) => form.word(u64::from(*flag)),
+                Json::Array(items) => form.word(2 + u64::from(items.is_empty())),
+                _ => {}
+            }
+        }
+        Shape { kind: Digest::of(&self.kind()), form: form.value() }
     }
 
     /// Reads a field. The error says that it should be `wanted`.

@@ -80,10 +80,12 @@ const fn info_of<W: Workload>() -> WorkloadInfo {
             W::parse(&Vec::from_iter(op.split(' '))).is_ok_and(|op| W::is_like_probe(params, &op))
         },
         operation: |params, number, rng| W::print_op(&W::operation(params, number, rng)),
+        aimed: |params, number, aim, rng| W::print_op(&W::aimed(params, number, aim, rng)),
         last_requests: |params, calls| {
             W::last_requests(params, calls).iter().map(W::print_op).collect()
         },
         terms: W::terms,
+        deed: |run, node| Some(&run.states::<UserCode<W>>()?[node.index()].deed),
         availability: sandbox::availability,
     }
 }

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use super::budget::Budget;
 use super::stores::{Store, Stores};
+use interleave_entry::{Deed, Shape};
 use interleave_model::types::NodeId;
 use interleave_sandbox::programs::Running;
 use interleave_sandbox::{Fault, Observation, Process};
@@ -32,6 +33,7 @@ pub struct State {
     pub lines: Unhashed<Chunks<Option<u32>>>,
     /// What its latest event has for the properties.
     pub reports: Unhashed<Vec<Report>>,
+    pub deed: Unhashed<Deed>,
     /// What its program has written to standard error.
     pub log: Unhashed<Chunks<Rc<str>>>,
     /// The number of messages that its program has got, in all lives.
@@ -90,6 +92,7 @@ pub struct Msg {
     pub store: Option<Store>,
     /// The `src` that a program has written, if it is not its own. So nodes pass a client's request on.
     pub on_behalf_of: Option<NodeId>,
+    pub shape: Unhashed<Shape>,
 }
 
 /// Keys and values as JSON.

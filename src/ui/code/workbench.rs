@@ -9,10 +9,11 @@ use yew::functional::UseForceUpdateHandle;
 use super::assignment::{Assignment, Mode};
 use super::storage::{Stored, minute};
 use super::trial::{Failure, Job, Status, Trial, Update};
+use crate::fuzz::user_code::Plan;
 use crate::player::code::drafts::{Draft, Drafts, Place};
 use crate::player::code::origin::Origin;
 use crate::player::code::{StagedCode, side_by_side};
-use crate::scenario::Document;
+use crate::scenario::{Document, parse_full};
 use crate::ui::hooks::{browser, worker};
 use crate::ui::state::store::{Command, Store};
 use interleave_sandbox::Program;
@@ -187,10 +188,9 @@ impl Workbench {
             Some(text) => Document::parse(&text),
             None => Document::parse(&self.text()).alone(self.staged().lane),
         };
-        let job = Job {
-            text: cluster.with_code(code.trim_end(), None).to_string(),
-            plan: task.map(|task| task.plan.clone()).unwrap_or_default(),
-        };
+        let text = cluster.with_code(code.trim_end(), None).to_string();
+        let thorough = || parse_full(&text).map(|it| Plan::thorough(&it)).unwrap_or_default();
+        let job = Job { plan: task.map_or_else(thorough, |task| task.plan.clone()), text };
 
         let bench = Rc::downgrade(self);
         let report = move |update| bench.upgrade().map_or((), |bench| bench.on_update(update));

@@ -13,6 +13,7 @@ mod time_travel;
 mod transactions;
 mod transcript;
 mod workloads;
+mod timed;
 
 use std::fs;
 use std::path::Path;

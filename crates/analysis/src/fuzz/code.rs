@@ -9,7 +9,7 @@ use interleave_sim::HistoryChecker;
 use interleave_sim::session::{Outcome, Session, Watch};
 
 /// The effort after which a run yields: a few milliseconds.
-const TURN: u64 = 4_000;
+pub(super) const TURN: u64 = 4_000;
 /// The most lines of an explanation that a violation repeats.
 const LINES_MAX: usize = 12;
 
@@ -31,6 +31,20 @@ pub enum Searched {
 }
 
 impl Played {
+    /// Judges a run that is over.
+    pub(super) async fn ended(session: Box<dyn Session>) -> Played {
+        let violation = first_violation(&*session);
+        let mut played = Played { session, violation, has_given_up: false };
+        if played.violation.is_none() {
+            match search_transactions(&*played.session).await {
+                Searched::Nothing => {}
+                Searched::Violation(violation) => played.violation = Some(violation),
+                Searched::GaveUp => played.has_given_up = true,
+            }
+        }
+        played
+    }
+
     pub fn effort(&self) -> u64 {
         self.session.truth().map_or(0, |truth| truth.effort())
     }
@@ -53,14 +67,7 @@ pub(crate) async fn play_code(scenario: &Scenario) -> Result<Played, String> {
         played.violation = first_violation(&*played.session);
         end_turn().await;
     }
-    if played.violation.is_none() {
-        match search_transactions(&*played.session).await {
-            Searched::Nothing => {}
-            Searched::Violation(violation) => played.violation = Some(violation),
-            Searched::GaveUp => played.has_given_up = true,
-        }
-    }
-    Ok(played)
+    Ok(Played::ended(played.session).await)
 }
 
 /// Judges all transactions of a run together, with the limits of an `expect history` line.

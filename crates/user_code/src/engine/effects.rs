@@ -12,8 +12,10 @@ use crate::node::{Life, Msg, Report, State};
 use crate::stores::Store;
 use crate::tables::{Note, Param, Timer};
 use crate::workloads::Workload;
-use interleave_model::types::NodeId;
+use interleave_entry::{Cause, Deed, Dispatch};
+use interleave_model::types::{MessageName, NodeId};
 use interleave_sandbox::{Boot, Clocks, Effect, Fault, Input, Observation, Process, Turn};
+use interleave_sim::declare::Unhashed;
 use interleave_sim::kinds;
 use interleave_sim::protocol::{Answer, Cx};
 
@@ -43,9 +45,11 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
         protocol: &'a UserCode<W>,
         state: &'a mut State,
         cx: &'a mut Cx<'cx, UserCode<W>>,
+        cause: Cause,
         event: impl FnOnce(&mut Self) -> Result<(), String>,
     ) {
         state.reports.clear();
+        *state.deed = Deed { number: state.deed.number + 1, cause, ..Deed::default() };
         let mut host = Host { protocol, state, cx, line: None };
         if let Err(message) = event(&mut host) {
             host.state.fault.get_or_insert(Fault { message, line: host.line, column: None });
@@ -107,12 +111,13 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
         let body: Rc<str> = answer.to_string().into();
         self.charge(Expense::Stored(body.len()))?;
         let answer = &Body::parse(&body);
+        let shape = Unhashed(answer.shape());
         match self.cx.names().is_client(from) {
             true => self.answer_of_program(from, answer),
             false => self.send_to_server(
                 from,
                 answer,
-                Msg { body, store: Some(store), on_behalf_of: None },
+                Msg { body, store: Some(store), on_behalf_of: None, shape },
             ),
         }
     }
@@ -159,6 +164,7 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
             Effect::Store { key, value } => {
                 self.charge(Expense::Stored(key.len() + value.as_deref().map_or(0, str::len)))?;
                 self.state.disk.store(key, value.as_ref())?;
+                self.state.deed.wrote = true;
             }
             Effect::Output { .. } => {}
             Effect::Observed(it) => self.state.reports.push(Report::Observed(it.clone())),
@@ -188,10 +194,12 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
                 return Err(format!("it sent to `{dest}`, which is not among `node.nodeIds()`"));
             }
         };
+        let parsed = &Body::checked(body)?;
+        let shape = Unhashed(parsed.shape());
         self.send_to_server(
             to,
-            &Body::checked(body)?,
-            Msg { body: body.clone(), store, on_behalf_of: None },
+            parsed,
+            Msg { body: body.clone(), store, on_behalf_of: None, shape },
         )
     }
 
@@ -237,6 +245,9 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
 
     pub fn record(&mut self, to: NodeId, body: &Body) {
         self.state.lines.push(self.line);
+        let number = self.state.lines.len() as u32;
+        let name = MessageName { from: self.cx.me(), number, copy: 1 };
+        self.state.deed.sent.push(Dispatch { name, to, shape: body.shape() });
         self.cx.report(Note::Sent, || [body.words().into(), to.into()]);
     }
 }

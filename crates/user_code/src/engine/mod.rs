@@ -16,7 +16,7 @@ use super::stores::Stores;
 use super::tables::{InvariantsOf, Param, Timer};
 use super::workloads::Workload;
 use effects::Host;
-use interleave_entry::Terms;
+use interleave_entry::{Cause, Terms};
 use interleave_model::spec::Consistency;
 use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
 use interleave_model::view::{Card, Cast, MessageView, NodeView};
@@ -131,7 +131,7 @@ impl<W: Workload> Protocol for UserCode<W> {
     }
 
     fn on_timer(&self, state: &mut State, tag: TimerTag, cx: &mut Cx<'_, Self>) {
-        Host::run(self, state, cx, |host| match tag {
+        Host::run(self, state, cx, Cause::Timer, |host| match tag {
             _ if tag == Timer::Wake.into() => host.feed(""),
             _ if tag == Timer::Setup.into() => Err(host.silence()),
             _ => host.start(),
@@ -139,18 +139,19 @@ impl<W: Workload> Protocol for UserCode<W> {
     }
 
     fn on_timer_for(&self, state: &mut State, _: TimerTag, id: u64, cx: &mut Cx<'_, Self>) {
-        Host::run(self, state, cx, |host| {
+        Host::run(self, state, cx, Cause::Timer, |host| {
             host.charge(Expense::Timer)?;
             host.handle(Input::Timer(id))
         });
     }
 
     fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
+        let cause = Cause::Message { from, shape: *msg.shape };
         let from = msg.on_behalf_of.unwrap_or(from);
         let src =
             &msg.store.map_or_else(|| self.id_of(from, cx.names()), |store| store.name().into());
         let store = msg.store.filter(|_| state.stores.is_some());
-        Host::run(self, state, cx, |host| match store {
+        Host::run(self, state, cx, cause, |host| match store {
             Some(store) => host.serve(store, from, &msg.body),
             None => host.handle(Input::Message { src, body: &msg.body }),
         });
@@ -165,7 +166,9 @@ impl<W: Workload> Protocol for UserCode<W> {
         };
         body["msg_id"] = number.into();
         let (src, body) = (&cx.names().name(client), &body.to_string());
-        Host::run(self, state, cx, |host| host.handle(Input::Message { src, body }));
+        Host::run(self, state, cx, Cause::Request, |host| {
+            host.handle(Input::Message { src, body })
+        });
     }
 
     fn first_server(&self, _: &W::Op, client: NodeId, _: u64) -> Option<NodeId> {

@@ -19,6 +19,7 @@ use interleave_model::types::{NodeId, SECOND, Time};
 use interleave_model::view::Cast;
 use interleave_sandbox::Effect;
 use interleave_sandbox::programs::{Launch, Running};
+use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::{Answer, INDEFINITE};
 
 const INIT: &str = "init";
@@ -200,7 +201,8 @@ impl<W: Workload> Host<'_, '_, W> {
         }
         let on_behalf_of = sender.filter(|it| *it != self.cx.me());
         let store = store.or(Store::find(&src));
-        self.send_to_server(to, body, Msg { body: raw.get().into(), store, on_behalf_of })
+        let shape = Unhashed(body.shape());
+        self.send_to_server(to, body, Msg { body: raw.get().into(), store, on_behalf_of, shape })
     }
 
     /// What answers no request is not looked at, by Maelstrom either.

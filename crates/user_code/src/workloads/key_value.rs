@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use serde_json::{Value as Json, json};
 
-use super::{SHARED, Workload, short};
+use super::{DRAWS_MAX, SHARED, Workload, short};
 use crate::body::{Body, FAILED_PRECONDITION, MISSING_KEY, plain};
 use crate::tables::{INFO, Param, params_with, properties};
 use interleave_check::workloads::KeyValueChecker;
-use interleave_entry::Terms;
-use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut};
+use interleave_entry::{Aim, Terms};
+use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Service};
 use interleave_sim::info::{Info, ParamInfo, Params};
 use interleave_sim::keys::{Choice, Flag};
 use interleave_sim::rng::Rng;
@@ -26,6 +26,8 @@ const CLIENTS_PER_KEY: u32 = 10;
 const CALLS_PER_TURN: u64 = 5;
 /// Maelstrom writes the numbers below this one, again and again.
 const MAELSTROM_VALUES: u64 = 5;
+/// One in eight of the first operations has this key.
+const SIDE_KEY: &str = "y";
 
 impl Workload for KeyValue {
     const NAME: &'static str = "lin-kv";
@@ -129,6 +131,19 @@ impl Workload for KeyValue {
         }
     }
 
+    /// Avoids the side key, so that operations in a row meet.
+    fn aimed(params: &Params, number: u64, aim: Aim, rng: &mut Rng) -> KeyValueOp {
+        let is_conditional = aim == Aim::Conditional && CAS.get(params);
+        let fits = |op: &KeyValueOp| match op {
+            _ if KeyValue::part(op) == Some(SIDE_KEY) => false,
+            KeyValueOp::Get(_) => aim == Aim::Read,
+            KeyValueOp::Cas(..) => is_conditional,
+            _ => aim != Aim::Read && !is_conditional,
+        };
+        let found = (0..DRAWS_MAX).map(|_| Self::operation(params, number, rng)).find(fits);
+        found.unwrap_or_else(|| Self::probe(params, number))
+    }
+
     /// The nodes may first have to elect a leader.
     fn terms(params: &Params) -> Terms {
         let terms = crate::tables::terms(params);
@@ -166,7 +181,7 @@ fn key(params: &Params, number: u64) -> Rc<str> {
     match number {
         _ if HAS_NUMBERS.get(params) => number.to_string().into(),
         0 => "x".into(),
-        1 => "y".into(),
+        1 => SIDE_KEY.into(),
         _ => format!("x{}", number - 1).into(),
     }
 }

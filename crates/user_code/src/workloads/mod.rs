@@ -17,7 +17,7 @@ use serde_json::Value as Json;
 use super::body::Body;
 use super::tables::Param;
 use interleave_check::workloads::Checker;
-use interleave_entry::Terms;
+use interleave_entry::{Aim, Terms};
 use interleave_model::spec::{Consistency, Service};
 use interleave_model::view::writing::is_hidden;
 use interleave_sim::info::{Info, Params};
@@ -28,6 +28,8 @@ use interleave_sim::rng::Rng;
 const SHARED: usize = Param::INFOS.len();
 /// The longest text in an answer, in bytes. Every value that a scenario can send fits.
 const TEXT_MAX: usize = 1_000;
+/// The most random operations among which one with an aim is looked for.
+const DRAWS_MAX: usize = 32;
 
 /// A service as Maelstrom tests it. [`super::WorkloadInfo`] explains what is not explained here.
 pub trait Workload: Service {
@@ -85,6 +87,12 @@ pub trait Workload: Service {
     /// A random operation, given its number in the run.
     fn operation(_params: &Params, _number: u64, rng: &mut Rng) -> Self::Op {
         simple_operation::<Self>(rng)
+    }
+
+    fn aimed(params: &Params, number: u64, aim: Aim, rng: &mut Rng) -> Self::Op {
+        let mut drawn = (0..DRAWS_MAX).map(|_| Self::operation(params, number, rng));
+        let update = drawn.find(|op| aim != Aim::Read && !Self::is_like_probe(params, op));
+        update.unwrap_or_else(|| Self::probe(params, number))
     }
 
     fn probe(params: &Params, calls: u64) -> Self::Op;

@@ -6,14 +6,17 @@
 mod cause;
 mod mishaps;
 mod runs;
+mod series;
+mod smallest;
 mod stage;
+mod timed;
 
 use std::cell::Cell;
 
 use serde::{Deserialize, Serialize};
 
-use crate::fuzz::shrink::{Shrinking, shrink_watched};
-use crate::fuzz::{Violation, play_code};
+use crate::fuzz::Violation;
+use crate::fuzz::shrink::Shrinking;
 #[doc(hidden)]
 pub use cause::{Explanation, Inquiry};
 use interleave_blocks::phrases::counted;
@@ -25,19 +28,16 @@ use interleave_sim::session::{Session, Watch};
 use interleave_user_code::COST;
 pub use mishaps::Mishap;
 use runs::Runs;
+use series::{EFFORT_PER_RUN, Series, Tried};
+use smallest::smallest;
 pub use stage::Stage;
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub use timed::{Arena, Means, Mind};
 
 /// The usual number of runs of each stage.
 pub const RUNS: u32 = 50;
-/// A counterexample with more actions is kept only if further runs give no shorter one.
-const SHORT: usize = 10;
-/// The most failures that are shrunk for that.
-const SHRUNK_MAX: u32 = 5;
-/// A counterexample keeps this many nodes with code, so that it still has a majority and a minority.
-const FEWEST_PEERS: u32 = 3;
-/// The mean effort of a run at which the trial gives up: about a second.
-const EFFORT_PER_RUN: u64 = 1_000_000;
-/// The first runs may use the effort of this many more, and so may the search for a smaller failure.
+/// The first runs may use the effort of this many more.
 const ADVANCE: u64 = 20;
 
 /// What to try.
@@ -50,11 +50,35 @@ pub struct Plan {
     pub runs: u32,
     /// The seed of each stage's first run. The others count on from it.
     pub first_seed: u64,
+    /// True if the runs have `strict=off`.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub is_lenient: bool,
 }
 
 impl Default for Plan {
     fn default() -> Plan {
-        Plan { stages: Stage::USUAL.to_vec(), runs: RUNS, first_seed: 0 }
+        Plan { stages: Stage::USUAL.to_vec(), runs: RUNS, first_seed: 0, is_lenient: false }
+    }
+}
+
+impl Plan {
+    /// The usual stages and the timed ones. Only code for three or four nodes is also tried with five:
+    /// that for fewer mostly gives each a role of its own.
+    #[doc(hidden)]
+    pub fn thorough(scenario: &Scenario) -> Plan {
+        let peers = |lane: &Scenario| Some((lane.entry.workload?.terms)(&lane.setup.params).peers);
+        let grows = matches!(scenario.lanes().find_map(peers), Some(3 | 4));
+        let mut plan = Plan::default();
+        plan.stages.push(Stage::Timed);
+        plan.stages.extend(grows.then_some(Stage::Five));
+        plan
+    }
+
+    /// Returns true if it has timed faults.
+    #[doc(hidden)]
+    pub fn is_timed(&self) -> bool {
+        self.stages.iter().any(|stage| stage.is_timed())
     }
 }
 
@@ -125,24 +149,24 @@ pub async fn run_watched(
     let (mut cost, mut so_far) = (Vec::new(), Progress::default());
     let mut allowance = ADVANCE * EFFORT_PER_RUN;
     for stage in &plan.stages {
+        let mut series = Series::new(&runs, *stage);
         for number in 0..plan.runs {
-            let scenario = runs.get(*stage, number);
-            let played = play_code(&scenario).await?;
+            let Tried { scenario, played, events, effort, undecided } = series.play(number).await?;
             so_far.runs += 1;
             so_far.has_failed = played.violation.is_some();
-            so_far.events += played.session.step_count();
-            so_far.undecided += u32::from(played.is_undecided());
+            so_far.events += events;
+            so_far.undecided += undecided;
             progress.set(so_far);
             if scenario.setup.has_load() {
                 cost = cost_of(&*played.session);
             }
-            if let Some(violation) = &played.violation {
-                let small = smallest(&runs, (*stage, number), violation, shrinking).await?;
+            if let Some(violation) = played.violation {
+                let found = (scenario.clone(), violation);
+                let small = smallest(&mut series, number, found, shrinking).await?;
                 let failure = Failure::new(&scenario, small)?.explained();
                 return Ok(Outcome { cost, failure: Some(failure) });
             }
-            let left = (allowance + EFFORT_PER_RUN).checked_sub(played.effort());
-            allowance = left.ok_or(TOO_SLOW)?;
+            allowance = (allowance + EFFORT_PER_RUN).checked_sub(effort).ok_or(TOO_SLOW)?;
         }
         so_far = Progress { survived: so_far.survived + 1, runs: 0, ..so_far };
         progress.set(so_far);
@@ -152,44 +176,6 @@ pub async fn run_watched(
 
 const TOO_SLOW: &str = "the code computes too much to be tried in many runs; \
     use fewer nodes, slower timers or smaller messages";
-
-/// Returns a short counterexample to the property that a run has violated.
-///
-/// Without one of its nodes a run is another run, so a smaller cluster gets a search of its own.
-async fn smallest(
-    runs: &Runs<'_>,
-    (stage, failed): (Stage, u32),
-    violation: &Violation,
-    shrinking: &Shrinking,
-) -> Result<(Scenario, Violation), String> {
-    let mut best = (runs.get(stage, failed), violation.clone());
-    shrinking.offer(&best.0, violation);
-    // What a load costs depends on the number of nodes.
-    let few = runs.with_at_most(FEWEST_PEERS).filter(|_| !best.0.setup.has_load());
-    let count = runs.plan.runs;
-    let of_few = few.iter().flat_map(|few| (0..count).map(move |number| few.get(stage, number)));
-    let (mut shrunk, mut effort) = (0, 0);
-    for scenario in of_few.chain((failed..count).map(|number| runs.get(stage, number))) {
-        let played = play_code(&scenario).await?;
-        shrinking.count_run();
-        effort += played.effort();
-        if effort > ADVANCE * EFFORT_PER_RUN {
-            break;
-        }
-        let Some(found) = played.violation.filter(|found| found.kind == violation.kind) else {
-            continue;
-        };
-        let small = shrink_watched(&scenario, &found, shrinking).await;
-        if small.0.setup.script.len() <= best.0.setup.script.len() {
-            best = small;
-        }
-        shrunk += 1;
-        if best.0.setup.script.len() <= SHORT || shrunk == SHRUNK_MAX {
-            break;
-        }
-    }
-    Ok(best)
-}
 
 impl Failure {
     /// Returns its cause, and what else its faults have done before the violation, in the order of time.

@@ -18,6 +18,10 @@ pub enum Stage {
     Clocks,
     /// One node loses its disk.
     Disks,
+    /// The other kinds of the plan, timed to the messages by an adversary that watches the run.
+    Timed,
+    /// The same with at least five nodes.
+    Five,
 }
 
 impl Stage {
@@ -29,8 +33,10 @@ impl Stage {
         Stage::Crashes,
         Stage::Clocks,
         Stage::Disks,
+        Stage::Timed,
+        Stage::Five,
     ];
-    /// The stages that are tried unless others are asked for. Few protocols survive a lost disk.
+    /// The stages of a plan that names none. Few protocols survive a lost disk.
     pub const USUAL: &[Stage] = Stage::ALL.split_at(5).0;
 
     /// Its word on the command line and in lessons.
@@ -43,6 +49,10 @@ impl Stage {
         self.names()[1]
     }
 
+    pub(super) fn is_timed(self) -> bool {
+        matches!(self, Stage::Timed | Stage::Five)
+    }
+
     fn names(self) -> [&'static str; 2] {
         match self {
             Stage::Calm => ["none", "No faults"],
@@ -51,6 +61,8 @@ impl Stage {
             Stage::Crashes => ["crashes", "Crashes and pauses"],
             Stage::Clocks => ["clocks", "Wrong clocks"],
             Stage::Disks => ["disks", "A lost disk"],
+            Stage::Timed => ["timed", "Faults timed to messages"],
+            Stage::Five => ["five", "Timed faults with five nodes"],
         }
     }
 }

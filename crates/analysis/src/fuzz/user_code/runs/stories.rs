@@ -31,7 +31,7 @@ impl Script<'_> {
         let earlier = self.runs.plan.stages.iter().take_while(|it| **it != stage);
         let mut kinds = Vec::from_iter(earlier.copied().chain([stage; 3]));
         // Nothing can survive the loss of every disk.
-        kinds.retain(|kind| *kind != Stage::Disks);
+        kinds.retain(|kind| *kind != Stage::Disks && !kind.is_timed());
         kinds.push(Stage::Calm);
 
         let mut at = MARGIN + self.terms.ready_at / 2;
@@ -93,7 +93,7 @@ impl Script<'_> {
         let victim = self.shuffled()[0];
         let node = Target::Node(victim);
         match (kind, self.rng.below(4)) {
-            (Stage::Calm, _) => {}
+            (Stage::Calm | Stage::Timed | Stage::Five, _) => {}
             (Stage::Messages, 0) => {
                 for sender in self.shuffled().into_iter().take(FEW_NODES) {
                     self.rule_from(sender, RuleEffect::Duplicate, at, end);
