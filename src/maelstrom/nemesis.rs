@@ -17,7 +17,7 @@ pub struct Episode {
     /// The node that does not run meanwhile.
     pub stopped: Option<NodeId>,
     begin: Vec<Action>,
-    end: Action,
+    end: Option<Action>,
 }
 
 /// Returns the faults within a span of time. Each kind occurs in its first half, however short it is.
@@ -58,8 +58,20 @@ impl Episode {
             }
             Fault::Loss => (vec![links(Some(HIT_PPM), None)], links(Some(0), None)),
             Fault::Duplicate => (vec![links(None, Some(HIT_PPM))], links(None, Some(0))),
+            Fault::Timed => return Episode::timed(during.start, None),
         };
-        Episode { fault, during, stopped: fault.stops_node().then_some(nodes[0]), begin, end }
+        Episode {
+            fault,
+            during,
+            stopped: fault.stops_node().then_some(nodes[0]),
+            begin,
+            end: Some(end),
+        }
+    }
+
+    /// One that the adversary has begun by itself.
+    pub fn timed(at: Time, stopped: Option<NodeId>) -> Episode {
+        Episode { fault: Fault::Timed, during: at..at, stopped, begin: Vec::new(), end: None }
     }
 
     pub fn down_at(&self, time: Time) -> Option<NodeId> {
@@ -67,7 +79,10 @@ impl Episode {
     }
 
     pub fn actions(&self) -> impl Iterator<Item = (Time, &Action)> {
-        self.begin.iter().map(|it| (self.during.start, it)).chain([(self.during.end, &self.end)])
+        self.begin
+            .iter()
+            .map(|it| (self.during.start, it))
+            .chain(self.end.iter().map(|it| (self.during.end, it)))
     }
 }
 

@@ -45,6 +45,8 @@ pub enum Fault {
     Pause,
     Loss,
     Duplicate,
+    /// The fuzzer's adversary chooses the faults and their moments.
+    Timed,
 }
 
 impl Fault {

@@ -74,27 +74,33 @@ pub fn in_real_time(
 
 impl Clock for RealTime<'_> {
     fn run_to(&mut self, run: &mut Run, at: Time) -> Result<(), Stop> {
-        while run.now() < at {
-            if self.nursery.is_interrupted() {
-                return Err(Stop::Error("the test was interrupted".to_string()));
-            } else if self.lag > LAG_MAX {
-                return Err(Stop::Overload);
-            }
-            let due = run.next_at().map_or(at, |next| next.min(at));
-            self.listen(due.min(self.next_round));
-            let now = self.now();
-            if run.setup().script.last().is_some_and(|line| line.recorded) {
-                self.lag = self.lag.max(now.saturating_sub(due));
-            }
-            if now >= self.next_round {
-                self.next_round = now + ROUND;
-                self.nodes.iter_mut().flatten().for_each(Node::look_for_exit);
-            }
-            run.run_to(now.clamp(run.now(), at), u64::MAX);
-            self.pass_output(run);
-            self.obey().map_err(|why| Stop::Error(self.cannot_start(&why)))?;
-        }
+        while self.step(run, at)? {}
         Ok(())
+    }
+
+    fn step(&mut self, run: &mut Run, at: Time) -> Result<bool, Stop> {
+        if run.now() >= at {
+            return Ok(false);
+        }
+        if self.nursery.is_interrupted() {
+            return Err(Stop::Error("the test was interrupted".to_string()));
+        } else if self.lag > LAG_MAX {
+            return Err(Stop::Overload);
+        }
+        let due = run.next_at().map_or(at, |next| next.min(at));
+        self.listen(due.min(self.next_round));
+        let now = self.now();
+        if run.setup().script.last().is_some_and(|line| line.recorded) {
+            self.lag = self.lag.max(now.saturating_sub(due));
+        }
+        if now >= self.next_round {
+            self.next_round = now + ROUND;
+            self.nodes.iter_mut().flatten().for_each(Node::look_for_exit);
+        }
+        run.run_to(now.clamp(run.now(), at), u64::MAX);
+        self.pass_output(run);
+        self.obey().map_err(|why| Stop::Error(self.cannot_start(&why)))?;
+        Ok(true)
     }
 
     fn after_fault(&mut self, run: &Run) {

@@ -28,13 +28,14 @@ Examples:
   interleave test -w broadcast --bin node.wasm --time-limit 20 --nemesis partition,crash
   interleave test --bin node.wasm --replay store/broadcast.scenario";
 
-const FAULTS: [(&str, Fault); 6] = [
+const FAULTS: [(&str, Fault); 7] = [
     ("partition", Fault::Partition),
     ("crash", Fault::Crash),
     ("kill", Fault::Crash),
     ("pause", Fault::Pause),
     ("loss", Fault::Loss),
     ("duplicate", Fault::Duplicate),
+    ("timed", Fault::Timed),
 ];
 
 /// Tests a program that was written for Maelstrom, with Maelstrom's options
@@ -75,7 +76,8 @@ pub struct Options {
     /// The neighbours that broadcast suggests: grid, line, total, tree2, tree3 or tree4 [default: grid]
     #[arg(long, value_name = "SHAPE")]
     topology: Option<String>,
-    /// The faults, with commas: partition, crash, pause, loss, duplicate
+    /// The faults, with commas: partition, crash, pause, loss, duplicate; with timed, an adversary times
+    /// them to the messages
     #[arg(long, value_name = "FAULTS", value_delimiter = ',', value_parser = fault)]
     nemesis: Vec<Fault>,
     /// The mean time between two faults of a kind
@@ -147,7 +149,9 @@ impl Options {
         let nodes = self.node_count(entry)?;
         let (count, is_per_node) = self.concurrency;
         let wanted = count.saturating_mul(if is_per_node { nodes.into() } else { 1 });
-        let clients = wanted.min((MAX_NODES - nodes - 1).into()) as u32;
+        // The adversary leaves requests waiting at a node, and then asks it again.
+        let least = if self.nemesis.contains(&Fault::Timed) { 3 * nodes } else { 0 };
+        let clients = wanted.max(least.into()).min((MAX_NODES - nodes - 1).into()) as u32;
         if u64::from(clients) < wanted {
             remark(&format!("warning: there is room for only {clients} of the {wanted} clients"));
         }

@@ -216,6 +216,7 @@ fn faults(kind: Fault, count: usize) -> String {
         Fault::Pause => ["pause", "pauses"],
         Fault::Loss => ["spell of loss", "spells of loss"],
         Fault::Duplicate => ["spell of duplicates", "spells of duplicates"],
+        Fault::Timed => ["timed fault", "timed faults"],
     };
     format!("{count} {}", if count == 1 { one } else { many })
 }

@@ -35,13 +35,14 @@ fn what_nobody_has_seen_after_ten_seconds_fails_the_test_and_its_replay() {
 }
 
 #[test]
-fn the_last_polls_have_all_keys_at_once_and_fit_into_a_scenario() {
+fn the_first_poll_has_no_keys_and_the_last_ones_have_all() {
     let Some(module) = go(Form::Module) else { return };
     let desk = Desk::new();
     let result =
         desk.test(module, "-w kafka --node-count 1 --rate 150 --max-writes-per-key 1 kafka-alone");
     passes(&result);
     let scenario = desk.read(&result["scenario"]);
+    says(&scenario, "c1 poll\n");
     let most = scenario.lines().map(|line| line.matches(":0").count()).max();
     assert_eq!(most, Some(scenario.matches(" send ").count()));
     assert!(desk.run("check store/kafka.passed.scenario").status.success());

@@ -10,6 +10,7 @@ mod nodes;
 mod options;
 mod processes;
 mod workloads;
+mod timed;
 
 use std::fs;
 use std::path::{Path, PathBuf};

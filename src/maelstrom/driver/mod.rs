@@ -3,9 +3,11 @@
 //! As in Maelstrom, a request goes to a client that is free, and waits if there is none. So requests are
 //! chosen while the run goes on, which records them as actions.
 
+mod timed;
+
 use super::last_polls::{self, LastPolls};
 use super::nemesis::{Episode, episodes};
-use super::plan::Plan;
+use super::plan::{Fault, Plan};
 use crate::check::turns::finish;
 use crate::fuzz::{Searched, Violation, first_violation, for_each_target, search_transactions};
 use crate::scenario::Scenario;
@@ -29,6 +31,9 @@ const LAST_PHASE: Time = 60 * SECOND;
 pub trait Clock {
     fn run_to(&mut self, run: &mut Run, at: Time) -> Result<(), Stop>;
 
+    /// The same, but it ends as soon as a node may have done something, and then returns true.
+    fn step(&mut self, run: &mut Run, at: Time) -> Result<bool, Stop>;
+
     /// Follows an action that may have stopped or continued a node.
     fn after_fault(&mut self, _run: &Run) {}
 }
@@ -39,6 +44,10 @@ impl Clock for Virtual {
     fn run_to(&mut self, run: &mut Run, at: Time) -> Result<(), Stop> {
         run.run_to(at, u64::MAX);
         Ok(())
+    }
+
+    fn step(&mut self, run: &mut Run, at: Time) -> Result<bool, Stop> {
+        Ok(run.run_to(at, 1) == 1)
     }
 }
 
@@ -181,7 +190,10 @@ impl Tested {
 impl Driver<'_> {
     fn test(&mut self) -> Result<(), Stop> {
         self.wait_while(Self::is_starting)?;
-        self.load()?;
+        match self.plan.faults.contains(&Fault::Timed) {
+            true => self.timed_load()?,
+            false => self.load()?,
+        }
         self.wait_while(|it| it.is_starting() || !busy_clients(&it.tested.run).is_empty())?;
 
         let (workload, params) = (self.plan.workload, &self.tested.scenario.setup.params);
@@ -189,7 +201,11 @@ impl Driver<'_> {
         if last.is_empty() {
             return Ok(());
         }
-        self.run_to((self.now() + self.tested.terms().settle + 1).next_multiple_of(BEAT))?;
+        // A message that a timed fault has delayed may still be on its way.
+        let quiet = self.tested.run.truth().and_then(|truth| truth.quiet_since()).unwrap_or(0);
+        self.run_to(
+            (quiet.max(self.now()) + self.tested.terms().settle + 1).next_multiple_of(BEAT),
+        )?;
         let end = *self.tested.settled_at.insert(self.tested.run.now()) + LAST_PHASE;
         let clients = self.tested.run.names().clients().take(self.plan.nodes as usize);
         if workload.name == last_polls::WORKLOAD {
@@ -216,22 +232,33 @@ impl Driver<'_> {
         let mut faults = Vec::from_iter(actions.map(|(at, action)| (at, Some(action.clone()))));
         faults.sort_by_key(|(at, _)| *at);
 
+        // Maelstrom's clients begin without any keys, and poll all the same.
+        if self.plan.workload.name == last_polls::WORKLOAD && self.plan.gap.is_some() {
+            let first = self.tested.run.names().clients().next();
+            first.into_iter().try_for_each(|client| self.request(client, "poll"))?;
+        }
+
         let mut due = span.start;
         for (at, fault) in faults.into_iter().chain([(span.end, None)]) {
-            while let Some(gap) = self.plan.gap.filter(|_| due < at) {
-                self.run_to(due)?;
-                due += match self.random_request()? {
-                    true => self.rng.below(2 * gap),
-                    false => RETRY.max(gap / 10),
-                };
-            }
-            self.run_to(at)?;
+            self.request_until(at, &mut due)?;
             if let Some(fault) = fault {
                 self.tested.run.act(fault).map_err(Stop::Error)?;
                 self.clock.after_fault(&self.tested.run);
             }
         }
         Ok(())
+    }
+
+    /// Makes random requests until some time. The next one is `due`.
+    fn request_until(&mut self, end: Time, due: &mut Time) -> Result<(), Stop> {
+        while let Some(gap) = self.plan.gap.filter(|_| *due < end) {
+            self.run_to(*due)?;
+            *due += match self.random_request()? {
+                true => self.rng.below(2 * gap),
+                false => RETRY.max(gap / 10),
+            };
+        }
+        self.run_to(end)
     }
 
     /// Returns false if no client is free. One whose node is down waits for it.
