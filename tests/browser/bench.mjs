@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { FIRST_LOAD, isLater } from '../../xtask/later.mjs';
-import { callRates, HOSTILE, longestPause, refutation } from './bench_code.mjs';
+import { callRates, HOSTILE, lastRaftTask, longestPause, refutation } from './bench_code.mjs';
 import { FIGURES_MAX, readFigures } from './figures.mjs';
 import * as go from './go_nodes.mjs';
 import { classOf, LESSON } from './hand_ins.mjs';
@@ -888,6 +888,8 @@ async function code(browser, server) {
   row('Code', 'handler calls a second, on the command line', `${hundreds(natively)}, ${times(natively / inPage)} the page`);
   const time = await visiting((page) => refutation(page, server.root));
   row('Code', 'a naive broadcast on 5 nodes: refuted and shrunk', `${time.toFixed(1)} s`, '≤ 5 s', time <= 5);
+  const raft = await visiting((page) => lastRaftTask(page, server.root));
+  row('Code', 'the last task on Raft, with the solution of the course', `${raft.toFixed(0)} s`, '≤ 60 s', raft <= 60);
   for (const [name, text] of Object.entries(HOSTILE)) {
     const pause = await visiting((page) => longestPause(page, server.root, text));
     row('Code', `longest pause of the page: ${name}`, ms(pause), '≤ 200 ms', pause <= 200);

@@ -59,6 +59,24 @@ export async function refutation(page, root) {
   });
 }
 
+/** The seconds from the press of the button until the course's solution has survived the last task on Raft. */
+export async function lastRaftTask(page, root) {
+  const lesson = read('crates/lesson/lessons/code/challenge-build-raft.md');
+  const step = lesson.match(/^## .*/gm).indexOf('## Apply each request once') + 1;
+  await page.goto(`${root}lessons/challenge-build-raft/?step=${step}`);
+  await page.click('#code-text');
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', text);
+    document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  }, lesson.split('```js solution\n').at(-1).split('```')[0]);
+  return seconds(async () => {
+    await page.getByRole('button', { name: 'Try to break it' }).click();
+    await page.locator('#lesson-result', { hasText: 'Done.' }).waitFor({ timeout: 300_000 });
+  });
+}
+
 /** The longest gap between two ticks of a timer, in ms, during the first seconds of a run of some code. */
 export async function longestPause(page, root, code) {
   await openEditor(page, root, EMPTY);

@@ -3,6 +3,8 @@
 mod authoring;
 mod chapter;
 mod grading;
+mod programs;
+mod subtle;
 
 use interleave::lesson::code::CodeTask;
 use interleave::lesson::{FullLesson, own};
