@@ -145,7 +145,7 @@ function propose({ id, op }) {
 node.on('forward', ({ body }) => propose(body));
 
 async function serve(req) {
-  const { msg_id, ...op } = req.body;
+  const op = { ...req.body, msg_id: undefined };
   const id = `${me}.${boot}.${++serial}`;
   waiting.set(id, req);
   for (let tries = 0; tries < 7 && waiting.has(id); tries++) {
