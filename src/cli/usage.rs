@@ -118,7 +118,10 @@ fn unknown_argument(command: &Command, word: &str, expected: &str) -> String {
 
 /// A command with all its arguments: `link SCENARIO [--at T] [--json]`.
 fn synopsis(command: &Command) -> String {
-    let args = command.get_arguments().filter(|arg| arg.get_id() != "help").map(shown);
+    let args = command
+        .get_arguments()
+        .filter(|arg| arg.get_id() != "help" && !arg.is_hide_set())
+        .map(shown);
     [command.get_name().to_string()].into_iter().chain(args).collect::<Vec<_>>().join(" ")
 }
 

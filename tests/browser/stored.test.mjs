@@ -200,7 +200,8 @@ test('the grading page takes the stored course and its exported page, and writes
     await sees(app, '#grading-status', '3.0 of 6');
     const [table] = await Promise.all([page.waitForEvent('download'), button(app, 'Download the CSV').click()]);
     // Engines of the course were corrected since then. That adds remarks, and changes no mark.
-    const revised = /the link is from an older revision of [^:]+: \d+, graded with \d+; /g;
+    const remark = 'the link is from an older revision of [^:]+: \\d+, graded with \\d+';
+    const revised = new RegExp(`; ${remark}|${remark}; `, 'g');
     assert.equal(readFileSync(await table.path(), 'utf8').replace(revised, ''), stored('course/grades.csv').replaceAll('course/', ''));
   }
 });

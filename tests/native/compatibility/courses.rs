@@ -105,8 +105,8 @@ fn every_released_word_of_the_frame_is_translated() {
 #[test]
 fn grade_prints_the_released_table_of_a_course() {
     // Engines of the course were corrected since then. That adds remarks, and changes no mark.
-    let revised = r"the link is from an older revision of [^:]+: \d+, graded with \d+; ";
-    let revised = regex::Regex::new(revised).expect("a valid expression");
+    let remark = r"the link is from an older revision of [^:]+: \d+, graded with \d+";
+    let revised = regex::Regex::new(&format!("; {remark}|{remark}; ")).expect("a valid expression");
 
     for course in ["course/course.md", stored("course.link").trim()] {
         let table = printed(["grade", course, "course/class.csv"]);
