@@ -7,7 +7,7 @@
 use super::dice::Dice;
 use super::director::{Director, Ration, Sight, Weather};
 use super::recipe::{Story, Twist};
-use interleave_entry::Aim;
+use interleave_entry::{Aim, Cause};
 use interleave_model::types::NodeId;
 
 /// That of each story.
@@ -31,6 +31,7 @@ impl Director<'_> {
                 Story::Overwritten => self.overwritten().await,
                 Story::Echo => self.echo().await,
                 Story::LateRound => self.late_round().await,
+                Story::Retry => self.retry().await,
                 Story::Contest => self.contest().await,
                 Story::Duel if self.terms.peers > 2 => self.duel().await,
                 Story::Scramble => self.scramble().await,
@@ -225,6 +226,35 @@ impl Director<'_> {
         self.unshelve(80, None);
         self.wait(1).await;
         self.read_without(second, None).await;
+    }
+
+    /// An update has reached other nodes, but the node that was asked does not learn that. Another update
+    /// builds on it before that node tries again.
+    async fn retry(&mut self) {
+        self.reunite();
+        let first = self.lead(None).await;
+        let asked = if self.has_leaders() { self.other_than(first) } else { first };
+        self.let_answers_arrive().await;
+        let client = self.ask(asked, Aim::Update);
+        let kind = self.habits.last_round.map(|(kind, _)| kind);
+        let has_arrived = &mut |it: &Sight, _: &mut _| match it.cause {
+            Cause::Message { shape, .. } => !it.is_routine && Some(shape.kind) == kind,
+            _ => false,
+        };
+        self.until(self.patience(), has_arrived).await;
+        self.cut_off(first, &[asked]);
+
+        let second = self.lead(None).await;
+        let aim = self.dice.pick(&[Aim::Conditional, Aim::Conditional, Aim::Read]);
+        let next = self.ask(second, aim);
+        if aim == Aim::Read {
+            self.await_answers(&[next]).await;
+            self.update(second).await;
+        }
+        self.await_answers(&[next]).await;
+        self.reunite();
+        self.await_answers(&[client]).await;
+        self.tour().await;
     }
 
     /// A node is cut off while a reply to it is on the way: in an election, or else in an update. The
