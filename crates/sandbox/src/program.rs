@@ -17,7 +17,7 @@ pub enum Role {
         /// Whether it reports its shown values after each event.
         is_watched: bool,
     },
-    /// Checks invariants: those of its own code, and those that it is told.
+    /// Checks invariants: those of its own code, and those that the nodes register.
     Observer,
 }
 

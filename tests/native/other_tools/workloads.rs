@@ -102,7 +102,7 @@ fn a_poll_without_its_answer_may_have_delivered_anything() {
         {one}; {two}; {three}; {first}; {bare}; {third}; 1 assign [] -> ok; {second} => 0, Valid kafka
         {one}; {first}; {first}; {last} => 1, goes back to offset 1
         {bare}; {one} => 1, but no poll delivers it
-        {one}; {text} => 1, a poll has "1" at offset 1 of key 9, but nobody has sent that"#
+        {one}; {text} => 1, a poll has "1" at offset 1 of key 9, but no client has sent that"#
     );
     check("", &table);
 }

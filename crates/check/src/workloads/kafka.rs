@@ -216,7 +216,7 @@ impl Log {
             Err(format!("{server} has {message} at offset {offset} of key {key}, {why}"))
         };
         let Some(sent) = self.messages.get_mut(&message) else {
-            return wrong("but nobody has sent that");
+            return wrong("but no client has sent that");
         };
         match self.entries.range(offset..).next() {
             Some((at, known)) if *at == offset && known.message == message => {}

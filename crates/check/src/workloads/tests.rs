@@ -148,7 +148,7 @@ fn kafka() {
         c1 send a 7; c2 poll a:0 -> 0=7; c1 -> 0; c1 send a 7 -> 1 => right
         c1 send a 7 -> 0; c2 send a 8 -> 0 => n2 has 8 at offset 0 of key a, where c1 has seen 7
         c1 send a 7 -> 0; c2 poll a:0 -> 0=7 1=7 => n2 has 7 at offset 1 of key a, but it is also at offset 0
-        c2 poll a:0 -> 0=7 => n2 has 7 at offset 0 of key a, but nobody has sent that
+        c2 poll a:0 -> 0=7 => n2 has 7 at offset 0 of key a, but no client has sent that
         c1 send a 7 -> refused; c2 poll a:0 -> 0=7 => n2 has 7 at offset 0 of key a, although its send was refused
         c1 send a 7; c2 poll a:0 -> 0=7; c1 -> refused => n1 refuses c1's 7 for key a, which a poll has already delivered
         c1 send a 7 -> 4; c1 send a 8 -> 2 => n1 gives c1's 8 offset 2 of key a, although c1's previous message got offset 4

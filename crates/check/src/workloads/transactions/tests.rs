@@ -192,7 +192,7 @@ fn a_consistent_view_of_lists_has_no_cycle_with_one_antidependency() {
             let verdict = online(&all, TransactionChecker::new(model, true));
             let has_skew = has(GSingle) || has(P4);
             assert!(verdict.is_err() || !has_skew, "{seed}");
-            // Of two appends that nobody has read, each order may close such a cycle.
+            // Of two appends that no transaction has read, each order may close such a cycle.
             let has_snapshots = report.allows(Consistency::SnapshotIsolation) == Some(true);
             assert!(verdict.is_ok() || !has_snapshots, "{seed}: {verdict:?}");
             skews += u64::from(has_skew);

@@ -72,7 +72,7 @@ fn foreign_message(words: &Words, step: &[Datum]) -> Option<String> {
             let offset = words.integer(offset).filter(|_| words.integer(message).is_none())?;
             let (name, message) = (key(words, name)?, words.print(message));
             Some(format!(
-                "a poll has {message} at offset {offset} of key {name}, but nobody has sent that"
+                "a poll has {message} at offset {offset} of key {name}, but no client has sent that"
             ))
         })
     })

@@ -84,7 +84,7 @@ pub enum Harm {
 pub struct Carrier {
     pub message: MessageName,
     pub to: NodeId,
-    /// What it says on the stage.
+    /// Its label on the stage.
     pub words: String,
     pub sent: Moment,
     pub lost: Option<(Moment, LossReason)>,

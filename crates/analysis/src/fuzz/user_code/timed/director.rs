@@ -19,7 +19,7 @@ const REACTION: Time = 20 * MILLISECOND;
 /// What the code does when nothing fails.
 #[derive(Clone, Copy, Default)]
 pub struct Habits {
-    /// What one node alone keeps sending while nothing happens. Whoever sends it counts as a leader.
+    /// The message that only one node sends in an idle cluster. A node that sends it counts as a leader.
     pub heartbeat: Option<Shape>,
     /// The time between two of those.
     pub period: Time,

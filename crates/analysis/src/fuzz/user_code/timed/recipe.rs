@@ -110,7 +110,7 @@ const TWISTS: &[(Twist, &[Means])] = &[
 #[derive(Clone)]
 pub struct Recipe {
     pub story: Story,
-    /// How often the story is told.
+    /// How often the run repeats the story.
     pub times: u64,
     pub twists: Vec<Twist>,
     /// The percentage of partitions that hold their messages back, and do not lose them.
