@@ -26,6 +26,7 @@ const PRELUDE: &[(&str, &str)] = &[
     ("disk.js", include_str!("prelude/disk.js")),
     ("messages.js", include_str!("prelude/messages.js")),
     ("show.js", include_str!("prelude/show.js")),
+    ("slips.js", include_str!("prelude/slips.js")),
     ("console.js", include_str!("prelude/console.js")),
     ("changes.js", include_str!("prelude/changes.js")),
     ("invariants.js", include_str!("prelude/invariants.js")),

@@ -29,6 +29,7 @@ pub fn configure(Program { code, role }: &Program) -> String {
         "isStrict": !matches!(role, Role::Node { is_strict: false, .. }),
         "isObserver": *role == Role::Observer,
         "hasClasses": signs.iter().any(|sign| code.contains(sign)),
+        "hasShow": code.contains("show"),
     });
     format!("[\"configure\",null,null,{settings}]")
 }

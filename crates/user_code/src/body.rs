@@ -37,9 +37,12 @@ impl Body {
     pub fn checked(json: &str) -> Result<Body, &'static str> {
         let body = match serde_json::Deserializer::from_str(json).deserialize_map(Fields) {
             Ok(fields) => Body { fields, json: json.into() },
-            Err(error) if error.is_syntax() => {
-                return Err("a message is nested too deeply, or has half of a Unicode character");
+            Err(error) if error.is_syntax() && json.contains("\\ud") => {
+                return Err(
+                    "a message has half of a Unicode character; was a text cut in an emoji?",
+                );
             }
+            Err(error) if error.is_syntax() => return Err("a message is nested too deeply"),
             Err(_) => return Err(NO_TYPE),
         };
         if body.get("type").is_some_and(Json::is_string) { Ok(body) } else { Err(NO_TYPE) }

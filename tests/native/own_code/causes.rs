@@ -74,6 +74,11 @@ fn brackets_quotes_and_comments_that_do_not_pair() {
             "the } in line 5 has no {; by the indentation, the one in line 3",
         ),
         (
+            "f(() => {\n  if (a) { b(); }}\n  c({});\n});",
+            4,
+            "the } in line 4 has no {; the function has already ended in line 2",
+        ),
+        (
             "f('(', /[)/]\\)/, `{${{ a: '}' }.a}`, a / 2); // )\n/* ] */ {",
             2,
             "a } is missing for the { in line 2",
@@ -200,7 +205,7 @@ fn what_is_not_a_function_has_its_name() {
     );
     assert_stops("const A = () => 1;\nnew A();", 2, "A is not a constructor");
     assert_stops("\n[1].map(undefined);", 2, "map(…) needs a function as its argument");
-    let found = violations(ECHO, "\nnode.invariant('x', (nodes) => nodes.has(1));");
+    let found = violations(ECHO, "node.show({});\nnode.invariant('x', (nodes) => nodes.has(1));");
     assert!(found.ends_with("TypeError: nodes.has is not a function"), "{found}");
 }
 
@@ -250,6 +255,7 @@ fn nothing_is_changed_silently_in_a_message_or_on_the_disk() {
         ("Object.create({ n: 1 })", "the `n` of a prototype"),
         ("{ toJSON: () => [NaN] }", "NaN in `v[0]`"),
         ("new Set()", "a Set"),
+        ("[10n]", "a BigInt; write Number(it)"),
     ] {
         let body = format!("{{ type: 'a', v: {value} }}");
         let cause = format!("is JSON and cannot hold {cause}");
@@ -277,6 +283,26 @@ fn what_json_keeps_may_be_sent() {
         node.disk.set('error', error);
         node.send('n1', { type: 'a', v });";
     assert_eq!(logs("own_echo nodes=1", code), ["n1: [{}, null, 'null', 0, {term: 1}, 2, {}]"]);
+}
+
+#[test]
+fn forgotten_brackets_and_a_forgotten_await() {
+    for (statement, cause) in [
+        ("node.peers.length", "node.peers is a function; call it with ()"),
+        ("for (const peer of node.peers);", "node.peers is a function"),
+        ("node.nodeIds.map(String)", "node.nodeIds is a function"),
+        ("node.nodeId.slice(1)", "node.nodeId is a function"),
+        ("node.rpc('n2', { type: 'a' }).value", "a promise has no `value`; put `await`"),
+        ("(async () => {})().body", "a promise has no `body`"),
+        ("console.assert(() => false)", "needs a condition, but got a function"),
+    ] {
+        assert_only_strict_stops(statement, cause);
+    }
+    let code = "const { peers } = node, later = node.sleep(1);
+        later.value = 5;
+        console.log(later.value, peers.call(null), await node.nodeId.bind(node)(), peers, later);";
+    let told = "n1: 5 [] n1 [function peers] [Promise]";
+    assert_eq!(logs("own_echo nodes=1", code), [told]);
 }
 
 #[test]

@@ -137,7 +137,9 @@ fn an_error_in_an_invariant_has_its_line() {
         ("node.send('n2', { type: 'a' })", "node has no 'send'"),
         ("while (String(1));", "did not finish one event within its fuel"),
     ] {
-        let code = format!("let term = 1;\nnode.invariant('x',\n(nodes) => {{\n{body}\n}});");
+        let code = format!(
+            "let term = 1; node.show({{}});\nnode.invariant('x',\n(nodes) => {{\n{body}\n}});"
+        );
         let found = broken(&*run_of(&with_given("own_echo", &code)));
         let [("code_runs", 0, why)] = &found[..] else { panic!("{found:?}") };
         assert!(why.starts_with("an invariant stopped at line 4 of the code: "), "{why}");
@@ -155,6 +157,17 @@ fn an_error_in_an_invariant_has_its_line() {
         assert!(why.contains(expected), "{why}");
         assert_eq!(run.full_verdicts().last().unwrap().state(), "not promised");
     }
+}
+
+#[test]
+fn an_invariant_is_not_left_without_values_in_silence() {
+    let throws = with_given("own_echo", "let leader;\nnode.show(() => ({ role: leader.role }));");
+    let why = "n1 stopped at line 2 of the code: while invariants read its `node.show`, TypeError";
+    let found = broken(&*run_of(&throws));
+    assert!(found[0].2.starts_with(why), "{found:?}");
+    assert!(violations("own_echo", ONE_LEADER).ends_with("but the code has no node.show"));
+    let lazy = "node.invariant('x', () => console.assert(() => false));";
+    assert!(violations("own_echo", lazy).contains("needs a condition, but got a function"));
 }
 
 #[test]

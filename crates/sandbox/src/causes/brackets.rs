@@ -21,16 +21,30 @@ pub fn slip(source: &Source) -> Option<Slip> {
     let [opening, closing] = pair_of(misfit.text);
     match misfit.parent.map(|parent| &tokens[parent]) {
         Some(open) if count(closing) <= count(opening) => Some(missing(source, open, Some(misfit))),
-        _ => {
+        open => {
             let mut message = format!("the {closing} in line {} has no {opening}", misfit.line);
             let early = misplaced(source, Ordering::Greater).find(|(_, it)| it.at < misfit.at);
             if let Some((_, Token { line, .. })) = early.filter(|_| closing == "}") {
                 message += &format!("; by the indentation, the one in line {line} closes too much");
+            } else if let Some(end) = end_of_callback(source, misfit) {
+                message += &format!("; the function has already ended in line {}", end.line);
             }
-            let from_line = early.map_or(misfit.line, |(_, it)| it.line);
+            let from_line = open.or(early.map(|(_, it)| it)).unwrap_or(misfit).line;
             Some(Slip { from_line, at: misfit.at, message })
         }
     }
+}
+
+/// The end of the first function among the arguments in which a surplus `}` stands.
+fn end_of_callback<'a>(source: &'a Source, misfit: &Token) -> Option<&'a Token<'a>> {
+    let call = misfit.parent.filter(|_| misfit.text == "}")?;
+    let is_body = |place: &usize| {
+        source.tokens[*place].parent == Some(call)
+            && source.text(*place) == "{"
+            && ["=>", ")"].contains(&source.before(*place))
+    };
+    let end = source.tokens[(call..source.tokens.len()).find(is_body)?].end?;
+    Some(&source.tokens[end]).filter(|end| end.at < misfit.at)
 }
 
 /// A bracket is still open at the end of the code, or at a bracket of another kind.

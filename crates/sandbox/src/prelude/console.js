@@ -2,6 +2,7 @@
 
 import { emit, settings } from './host.js';
 import { log, words } from './inspect.js';
+import { checkCondition } from './slips.js';
 import { performance } from './time.js';
 
 /** @type {Map<string, number>} */
@@ -33,7 +34,9 @@ export const console = {
 
   /** @type {(holds: unknown, ...values: unknown[]) => void} */
   assert(holds, ...values) {
-    if (!holds && settings.isStrict) emit('assert', '', words(values));
+    if (!settings.isStrict) return;
+    checkCondition(holds);
+    if (!holds) emit('assert', '', words(values));
   },
 
   count(label = 'default') {

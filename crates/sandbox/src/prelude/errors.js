@@ -47,7 +47,12 @@ export function stop(message, place = '') {
 export function uncaught(thrown) {
   const error = causeOf(thrown);
   if (typeof error?.code === 'number') log(`uncaught error ${error.code}: ${textOf(error)}`);
-  else if (error instanceof Error) stop(describe(error), placeOf(error));
+  else stopAt(error);
+}
+
+/** @param {unknown} error */
+export function stopAt(error) {
+  if (error instanceof Error) stop(describe(error), placeOf(error));
   else stop(`it threw ${inspect(error)}`);
 }
 

@@ -6,6 +6,8 @@ export const settings = {
   isObserver: false,
   /** Whether the code mentions classes, prototypes or symbols, which leave no trace in JSON. */
   hasClasses: false,
+  /** Whether the code mentions `show`. */
+  hasShow: false,
   /** True while the shown values are read for the observer. */
   isReporting: false,
 };

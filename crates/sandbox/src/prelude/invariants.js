@@ -1,7 +1,7 @@
 // A node's part in invariants: it names them, and tells the observer how its shown values change.
 
 import { diff, isSame } from './changes.js';
-import { misuse, stop } from './errors.js';
+import { misuse, stop, stopAt } from './errors.js';
 import { emit, settings } from './host.js';
 import { hasOpened } from './messages.js';
 import { readShown } from './show.js';
@@ -18,6 +18,7 @@ let mirrors = [];
 export function invariant(name, check) {
   const [title, source] = [titleOf(name, check), String(check)];
   if (source.includes('[native code]')) stop('node.invariant needs a function that is written out in the code');
+  if (check.length > 0 && !settings.hasShow) stop('an invariant sees only what nodes show, but the code has no node.show');
   if (named.has(title + source)) return;
   named.add(title + source);
   emit('invariant', title, source);
@@ -41,8 +42,9 @@ export function report() {
   settings.isReporting = true;
   try {
     patch = changes();
-  } catch {
-    // A getter has thrown, and has left the mirror half done.
+  } catch (error) {
+    // To go on would leave the node out of every check. Only the top level may still be defining the values.
+    if (hasOpened()) stopAt(error);
     mirrors = [];
     patch = [0];
   }
@@ -52,8 +54,8 @@ export function report() {
 
 /** A node that cannot show anything yet is left out, so that no invariant trips over its missing values. */
 function changes() {
-  const { values, isComplete } = readShown();
-  if (isComplete && isSame(values, mirrors[0])) return 0;
-  const isReady = (isComplete && hasOpened()) || Object.keys(values).length > 0;
+  const values = readShown();
+  if (isSame(values, mirrors[0])) return 0;
+  const isReady = hasOpened() || Object.keys(values).length > 0;
   return diff(isReady ? [values] : [], mirrors, []);
 }

@@ -10,6 +10,7 @@ import { on, open, receive, reply, rpc, self, send } from './messages.js';
 import { adopt, assert, keep, update } from './observer.js';
 import { random, seedRandom } from './random.js';
 import { look, show } from './show.js';
+import { requireAwait, requireBrackets } from './slips.js';
 import { clearTimer, clocks, fire, NodeDate, performance, setInterval, setTimeout, sleep } from './time.js';
 import { noticeBuiltIns, parse } from './values.js';
 
@@ -65,6 +66,12 @@ function configure(role) {
     Object.defineProperty(globalThis, 'node', { value: sealed('node', { invariant: keep, nodeIds: node.nodeIds }) });
     Object.assign(globalThis, { console: { ...console, assert } });
     return;
+  }
+  if (settings.isStrict) {
+    requireAwait();
+    for (const [name, call] of Object.entries({ nodeId: node.nodeId, nodeIds: node.nodeIds, peers: node.peers })) {
+      requireBrackets(`node.${name}`, call);
+    }
   }
   Object.defineProperty(globalThis, 'node', { value: node });
   Object.assign(globalThis, {

@@ -6,6 +6,7 @@ import { emit } from './host.js';
 import { inspect, words } from './inspect.js';
 import { titleOf } from './invariants.js';
 import { self } from './messages.js';
+import { checkCondition } from './slips.js';
 
 /** @type {{name: string, check: import('./invariants.js').Invariant, memory: object}[]} */
 const invariants = [];
@@ -63,5 +64,6 @@ function checkAll() {
 
 /** @type {(holds: unknown, ...values: unknown[]) => void} */
 export function assert(holds, ...values) {
+  checkCondition(holds);
   if (!holds) emit('assert', current, words(values));
 }

@@ -26,26 +26,13 @@ function add(values) {
   for (const name of Object.keys(values)) readers.set(name, () => values[name]);
 }
 
-/** Returns the whole values. A function that throws adds none. */
+/** Returns the whole values. */
 export function readShown() {
   /** @type {Record<string, unknown>} */
   const values = {};
-  let isComplete = true;
-  readers.forEach((read, name) => {
-    try {
-      values[name] = read();
-    } catch {
-      isComplete = false;
-    }
-  });
-  functions.forEach((read) => {
-    try {
-      Object.assign(values, read());
-    } catch {
-      isComplete = false;
-    }
-  });
-  return { values, isComplete };
+  if (readers.size > 0) readers.forEach((read, name) => (values[name] = read()));
+  functions.forEach((read) => Object.assign(values, read()));
+  return values;
 }
 
 /** @param {number} most How many values the host takes, and how many items of each. */

@@ -86,6 +86,7 @@ function forbid(prototype, advice) {
 
 forbid(Set.prototype, 'a Set; write [...set]');
 forbid(Map.prototype, 'a Map; write [...map] or Object.fromEntries(map)');
+forbid(BigInt.prototype, 'a BigInt; write Number(it) or String(it)');
 forbid(Promise.prototype, 'a Promise; put `await` before it');
 forbid(Function.prototype, 'a function; call it with ()');
 forbid(Reflect.get(globalThis, 'Iterator').prototype, 'an iterator; write [...iterator]');

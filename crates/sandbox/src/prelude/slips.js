@@ -1,0 +1,36 @@
+// Stops a strict node where a forgotten `()` or `await` would silently give `undefined`, 0 or true.
+
+import { stop } from './errors.js';
+
+/**
+ * Lets `node.peers.length` and the like stop the node.
+ * @type {(name: string, call: Function) => void}
+ */
+export function requireBrackets(name, call) {
+  const others = new Proxy(Function.prototype, {
+    get(plain, key) {
+      const isOfList = typeof key === 'symbol' ? key === Symbol.iterator : key === 'length' || !(key in plain);
+      return isOfList && key !== 'then' ? stop(`${name} is a function; call it with ()`) : Reflect.get(plain, key);
+    },
+  });
+  Reflect.deleteProperty(call, 'length');
+  Object.setPrototypeOf(call, others);
+}
+
+/** Lets the usual fields of an answer stop the node when they are read from a promise. */
+export function requireAwait() {
+  for (const key of ['type', 'body', 'value']) {
+    Object.defineProperty(Promise.prototype, key, {
+      get: () => stop(`a promise has no \`${key}\`; put \`await\` before the call that returns it`),
+      set(value) {
+        Object.defineProperty(this, key, { value, writable: true, enumerable: true, configurable: true });
+      },
+      configurable: true,
+    });
+  }
+}
+
+/** @param {unknown} holds The first argument of `console.assert`. */
+export function checkCondition(holds) {
+  if (typeof holds === 'function') stop('console.assert needs a condition, but got a function, which counts as true');
+}
