@@ -1,7 +1,7 @@
 //! The end of a test of logs: clients poll all keys from the start, until every message has been seen.
 //!
-//! As in Maelstrom's `kafka.clj`, they give up after ten seconds, and what nobody has seen by then
-//! fails the test.
+//! As in Maelstrom's `kafka.clj`, they give up after ten seconds, and a message that no poll has
+//! delivered by then fails the test.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -67,7 +67,7 @@ impl LastPolls {
     }
 }
 
-/// Says what nobody has seen, if the polls have gone on for long enough after the last message has
+/// Names the unseen messages, if the polls have gone on for long enough after the last message has
 /// settled. So a replay of the test fails too, and one of a few calls does not.
 pub fn failure(run: &Run, calls: &[Call], settle: Time) -> Option<String> {
     let unseen = unseen(run)?;

@@ -25,7 +25,7 @@ const SHORT: usize = 10;
 const SHRUNK_MAX: usize = 3;
 
 /// Returns a small run that violates the same property as a test, or after Ctrl-C the smallest so far.
-/// `progress` is told how far it has come.
+/// It reports to `progress` how far it has come.
 pub fn smaller(
     plan: &Plan,
     scenario: &Scenario,

@@ -253,12 +253,17 @@ impl Driver<'_> {
     fn request_until(&mut self, end: Time, due: &mut Time) -> Result<(), Stop> {
         while let Some(gap) = self.plan.gap.filter(|_| *due < end) {
             self.run_to(*due)?;
-            *due += match self.random_request()? {
-                true => self.rng.below(2 * gap),
-                false => RETRY.max(gap / 10),
-            };
+            *due += self.next_request(gap)?;
         }
         self.run_to(end)
+    }
+
+    /// Makes a request if it can, and returns the time until the next one. `gap` is its mean.
+    fn next_request(&mut self, gap: Time) -> Result<Time, Stop> {
+        Ok(match self.random_request()? {
+            true => self.rng.below(2 * gap),
+            false => RETRY.max(gap / 10),
+        })
     }
 
     /// Returns false if no client is free. One whose node is down waits for it.

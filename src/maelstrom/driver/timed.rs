@@ -35,7 +35,9 @@ impl Driver<'_> {
         let (workload, terms) = (self.plan.workload, self.tested.terms());
         // The adversary waits a part of `settle` for a leader. Nodes that need not agree seldom have one.
         let settle = if terms.ready_at > 0 { terms.settle } else { terms.settle.min(SECOND) };
-        let mut arena = Harassed { judged_at: self.now(), driver: self, end, stop: None };
+        // Where nodes have to agree, a further update would repair what a story is about to expose.
+        let due = (terms.ready_at == 0 && end < Time::MAX).then_some(self.now());
+        let mut arena = Harassed { judged_at: self.now(), driver: self, end, due, stop: None };
         finish(mind.harass(&mut arena, (workload, Terms { settle, ..terms })));
         arena.stop.map_or(Ok(()), Err)
     }
@@ -56,11 +58,23 @@ struct Harassed<'a, 'b> {
     driver: &'a mut Driver<'b>,
     /// The time limit.
     end: Time,
+    /// When the next ordinary request is due, if they go on during the story.
+    due: Option<Time>,
     judged_at: Time,
     stop: Option<Stop>,
 }
 
 impl Harassed<'_, '_> {
+    fn step_among_requests(&mut self, end: Time) -> Result<bool, Stop> {
+        let Some((due, gap)) = self.due.filter(|due| *due < end).zip(self.driver.plan.gap) else {
+            return self.step(end);
+        };
+        if self.driver.now() >= due || !self.step(due)? {
+            self.due = Some(due + self.driver.next_request(gap)?);
+        }
+        Ok(true)
+    }
+
     fn step(&mut self, end: Time) -> Result<bool, Stop> {
         let Driver { clock, tested, progress, .. } = self.driver;
         let has_event = clock.step(&mut tested.run, end)?;
@@ -102,7 +116,7 @@ impl Arena for Harassed<'_, '_> {
         if self.is_over() {
             return false;
         }
-        self.step(end.min(self.end)).unwrap_or_else(|stop| {
+        self.step_among_requests(end.min(self.end)).unwrap_or_else(|stop| {
             self.stop = Some(stop);
             false
         })

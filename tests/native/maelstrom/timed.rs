@@ -14,6 +14,15 @@ fn timed_faults_lose_a_number_that_is_sent_only_once() {
 }
 
 #[test]
+fn requests_keep_their_rate_among_timed_faults() {
+    let Some(module) = rust(Form::Module) else { return };
+    let flags = "-w unique-ids --time-limit 20 --rate 10 --nemesis timed unique-ids";
+    let result = Desk::new().test(module, flags);
+    passes(&result);
+    assert!(result["answered"].as_u64().unwrap() >= 180, "{result:#}");
+}
+
+#[test]
 fn timed_faults_spare_a_right_module_and_repeat_in_go() {
     let Some(module) = go(Form::Module) else { return };
     let flags =
