@@ -40,6 +40,23 @@ fn the_last_raft_task_refutes_figure_8_by_its_invariant_and_by_the_clients_alone
 }
 
 #[test]
+fn the_invariant_of_the_raft_tasks_reads_terms_or_entries_and_says_what_it_needs() {
+    let program = programs::all().into_iter().find(|it| it.name == "first/raft/right").unwrap();
+    let why = |log: &str| {
+        let code = format!(
+            "const [term, commit] = node.nodeId() === 'n1' ? [1, 1] : [2, 2];
+             node.show({{ commit, log: {log} }});"
+        );
+        failures(&program.task().scenario(&code), &code).concat()
+    };
+    for log in ["[term, 2]", "[{ term, op: {} }, { term }]"] {
+        assert!(why(log).contains("entry 1 was committed as 1, but n2 has 2"), "{}", why(log));
+    }
+    let short = "n2 has committed entry 2, but the log that it shows (from entry 1) ends at 1";
+    assert!(why("[1]").contains(short), "{}", why("[1]"));
+}
+
+#[test]
 fn tasks_refute_what_needs_a_long_partition_or_a_wrong_clock() {
     let lessons = library::all_full().expect("lessons");
     for (file, id, place) in [
