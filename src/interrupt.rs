@@ -14,7 +14,7 @@ pub const EXIT_CODE: u8 = 130;
 static IS_DEFERRED: AtomicBool = AtomicBool::new(false);
 static HAS_COME: AtomicBool = AtomicBool::new(false);
 
-/// Makes a signal wait for whoever asks [`has_come`], until [`end_deferral`].
+/// Until [`end_deferral`], a signal does not end the program, and only sets [`has_come`].
 pub fn defer() {
     IS_DEFERRED.store(true, SeqCst);
     // This fails only if an earlier call has set the handler.

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::output::{mishaps, show_stage};
 use super::trial::{Failure, Outcome, Status, Trial};
 use super::workbench::Workbench;
+use crate::fuzz::user_code::Stage;
 use crate::player::code::transcript::Transcript;
 use crate::player::panes::Dialog;
 use crate::protocols::blocks::phrases::counted;
@@ -24,7 +25,7 @@ pub fn stages(trial: &Trial) -> Html {
     html! { <ol class="code-stages" aria-label="Kinds of fault">{for rows}</ol> }
 }
 
-/// A bar for all runs. Nobody knows how long shrinking takes.
+/// A bar for all runs. It has no value while a failure is shrunk, which takes an unknown time.
 pub fn bar(trial: &Trial) -> Html {
     let all = u64::from(trial.job.plan.runs) * trial.job.plan.stages.len() as u64;
     let done = (!trial.progress.has_failed).then(|| runs_done(trial).to_string());
@@ -116,9 +117,12 @@ fn stopped(trial: &Trial) -> Html {
 fn survival(trial: &Trial, nodes: u32) -> Html {
     let runs = counted(runs_done(trial), "run");
     let undecided = u64::from(trial.progress.undecided);
+    let has_grown = nodes < 5 && trial.job.plan.stages.contains(&Stage::Five);
+    let nodes =
+        if has_grown { format!("{nodes} or 5 nodes") } else { counted(nodes.into(), "node") };
     html! {
         <div class="code-card survived">
-            <strong>{format!("The code survives {runs} on {}.", counted(nodes.into(), "node"))}</strong>
+            <strong>{format!("The code survives {runs} on {nodes}.")}</strong>
             <p>
                 {"Random runs can miss a rare bug."}
                 if undecided > 0 {

@@ -21,7 +21,8 @@ impl Means {
         let stages = if stages.iter().all(|it| it.is_timed()) { Stage::USUAL } else { stages };
         let of_stage = |stage: &Stage| match stage {
             Stage::Messages => &[Means::Delay, Means::Duplicate][..],
-            Stage::Partitions => &[Means::Cut],
+            // TCP delivers after a partition what was sent before it.
+            Stage::Partitions => &[Means::Cut, Means::Delay],
             Stage::Crashes => &[Means::Crash, Means::Pause],
             Stage::Clocks => &[Means::Clock],
             Stage::Disks => &[Means::Wipe],

@@ -24,7 +24,8 @@ const LONG_TIMEOUT: Time = 5 * SECOND;
 /// Such nodes also get this much more time to recover, because a story leaves more to repair than
 /// `settle` is meant for. What remains to be caught is code that is stuck.
 const LONG_SETTLE: u64 = 4;
-const SETTLE_MAX: Time = 60 * SECOND;
+/// A longer `settle` stays as it is, so that it does not grow each time a failure is fuzzed again.
+const SETTLE_ENOUGH: Time = 12 * SECOND;
 /// The verdicts are read after every so many events.
 const JUDGED_EVERY: u64 = 32;
 const SEED_MAX: u64 = 99_999;
@@ -66,8 +67,8 @@ impl Adversary {
         let mut scenario = runs.scenario(seed, CLIENTS_PER_PEER * terms.peers, Vec::new());
         if terms.ready_at > 0 {
             let (info, setup) = (scenario.entry.info, &mut scenario.setup);
-            let settle = ParamValue::Duration(SETTLE_MAX.min(LONG_SETTLE * terms.settle));
-            Runs::set(&mut setup.params, info, "settle", settle);
+            let settle = SETTLE_ENOUGH.min(LONG_SETTLE * terms.settle).max(terms.settle);
+            Runs::set(&mut setup.params, info, "settle", ParamValue::Duration(settle));
             setup.clients.timeout = setup.clients.timeout.max(LONG_TIMEOUT);
         }
         scenario
