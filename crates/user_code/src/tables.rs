@@ -24,7 +24,8 @@ interleave_sim::params! {
         /// Whether the last node runs no code, and is `lin-kv`, `seq-kv`, `lww-kv` and `lin-tso` instead.
         SERVICES: Flag = "services" { default: false },
         /// Whether the code stops at slips that JavaScript lets pass, such as `NaN` in a message,
-        /// whether its `console.assert` counts, and whether transactions get a search at the end.
+        /// whether its `console.assert` counts, whether writes in a row may share a key, and whether
+        /// transactions get a search at the end.
         STRICT: Flag = "strict" { default: true },
         /// With `maelstrom`, random requests, error codes, the services and the starts of the nodes are as
         /// in Maelstrom.
