@@ -191,6 +191,24 @@ fn a_sum_names_no_addition_but_the_lost_one_is_found() {
 }
 
 #[test]
+fn a_lost_message_is_not_blamed_for_a_sum_that_is_sent_again_until_a_crash() {
+    let code = "const all = { [node.nodeId()]: 0 }, me = node.nodeId();
+        const tell = () => node.peers().forEach((peer) => node.send(peer, { type: 'all', all }));
+        setInterval(tell, 300);
+        node.on('all', ({ body }) => {
+          for (const id in body.all) all[id] = Math.max(all[id] ?? 0, body.all[id]);
+        });
+        node.on('add', (req) => { all[me] += req.body.delta; tell(); node.reply(req, { type: 'add_ok' }); });
+        node.on('read', (req) => node.reply(req, { type: 'read_ok', value: Object.values(all).reduce((a, b) => a + b) }));";
+    let run = "own_counter nodes=3 clients=3; at 0.9s partition n1 | n2 n3; at 1s c1 add 2; \
+        at 2s crash n1; at 2.1s restart n1; at 2.2s heal; \
+        from 3s to 3.1s drop n2 > n3; at 3s c2 add 1; at 9s c3 read";
+    let told =
+        "2000 n1 acknowledges c1's “add 2”, but n1 crashes at 2 s, before any other node has it.";
+    assert_eq!(cause(run, code), told);
+}
+
+#[test]
 fn another_failure_opens_at_its_best_mishap_and_an_error_at_itself() {
     let run = "own_unique_ids nodes=1 clients=1; at 1s c1 generate; at 2s crash n1; \
         at 3s restart n1; at 4s c1 generate";

@@ -29,6 +29,11 @@ struct Search<'a> {
 
 /// Returns the stop of the first way that has one.
 pub fn find(ways: &Ways, run: &dyn Session) -> Option<Mishap> {
+    let sums = ways.all.iter().filter(|way| way.sign == Sign::Any);
+    let vanished = sums.map(|way| Search { ways, way, run }).find_map(|it| it.tell(it.vanished()?));
+    if vanished.is_some() {
+        return vanished;
+    }
     let named = ways.all.first().filter(|way| way.sign == Sign::Named);
     // Messages that name the value leave nothing to guess.
     let is_certain = named.is_some_and(|way| !way.carriers.is_empty());
@@ -42,6 +47,18 @@ pub fn find(ways: &Ways, run: &dyn Session) -> Option<Mishap> {
 }
 
 impl Search<'_> {
+    /// The only node that had the update has crashed. Of all additions to a sum, that one is lost for sure.
+    fn vanished(&self) -> Option<Stop> {
+        let (holder, moment) = self.way.origin.zip(self.way.origin_emptied)?;
+        let mut early = self.way.carriers.values().filter(|it| it.sent.step < moment.step);
+        if early.any(|carrier| carrier.lost.is_none()) {
+            return None;
+        }
+        let (name, at) = (self.name(holder), seconds(moment.at));
+        let clause = format!("{name} crashes at {at}, before any other node has it");
+        Some(Stop { kind: Kind::Node, moment, holder, message: None, clause })
+    }
+
     /// A node that was asked has lost the update, or it has never got there.
     fn at_fault(&self) -> Option<Stop> {
         let (readers, holders) = (&self.ways.readers, &self.way.holders);

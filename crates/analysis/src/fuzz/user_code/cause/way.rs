@@ -49,6 +49,8 @@ pub struct Way {
     pub sign: Sign,
     /// The node that got the request.
     pub origin: Option<NodeId>,
+    /// When that node has first crashed with nothing on its disk.
+    pub origin_emptied: Option<Moment>,
     pub holders: BTreeMap<NodeId, Holder>,
     /// The messages that carry it to nodes that may need it, by their sender and number.
     pub carriers: BTreeMap<(NodeId, u32), Carrier>,
@@ -128,7 +130,7 @@ impl Way {
     fn new(update: Update, sign: Sign) -> Way {
         let (holders, carriers, chain) =
             (BTreeMap::new(), BTreeMap::new(), Chain::of(&update.call));
-        Way { update, sign, origin: None, holders, carriers, chain }
+        Way { update, sign, origin: None, origin_emptied: None, holders, carriers, chain }
     }
 
     fn note(&mut self, run: &dyn Session, event: &Event) {
@@ -215,6 +217,9 @@ impl Way {
                     let may_be_stored =
                         self.sign == Sign::Named && may_name(&disk(run, *node), &self.update);
                     holder.harm = Some(Harm::Crash { moment, may_be_stored });
+                    if self.origin == Some(*node) && disk(run, *node).is_empty() {
+                        self.origin_emptied.get_or_insert(moment);
+                    }
                 }
                 Action::Wipe(target) if event.node == Some(*node) || *target == Target::All => {
                     holder.harm = Some(Harm::Wipe(moment));
