@@ -52,7 +52,7 @@ fn the_invariant_of_the_raft_tasks_reads_terms_or_entries_and_says_what_it_needs
     for log in ["[term, 2]", "[{ term, op: {} }, { term }]"] {
         assert!(why(log).contains("entry 1 was committed as 1, but n2 has 2"), "{}", why(log));
     }
-    let short = "n2 has committed entry 2, but the log that it shows (from entry 1) ends at 1";
+    let short = "n2 has committed entry 2, but its log has only 1; it has lost entries";
     assert!(why("[1]").contains(short), "{}", why("[1]"));
 }
 

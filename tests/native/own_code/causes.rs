@@ -290,6 +290,7 @@ fn forgotten_brackets_and_a_forgotten_await() {
     for (statement, cause) in [
         ("node.peers.length", "node.peers is a function; call it with ()"),
         ("for (const peer of node.peers);", "node.peers is a function"),
+        ("for (const peer in node.peers);", "node.peers is a function"),
         ("node.nodeIds.map(String)", "node.nodeIds is a function"),
         ("node.nodeId.slice(1)", "node.nodeId is a function"),
         ("node.rpc('n2', { type: 'a' }).value", "a promise has no `value`; put `await`"),
@@ -300,6 +301,7 @@ fn forgotten_brackets_and_a_forgotten_await() {
     }
     let code = "const { peers } = node, later = node.sleep(1);
         later.value = 5;
+        console.assert(peers), console.assert((req) => req);
         console.log(later.value, peers.call(null), await node.nodeId.bind(node)(), peers, later);";
     let told = "n1: 5 [] n1 [function peers] [Promise]";
     assert_eq!(logs("own_echo nodes=1", code), [told]);

@@ -165,6 +165,15 @@ fn an_invariant_is_not_left_without_values_in_silence() {
     let why = "n1 stopped at line 2 of the code: while invariants read its `node.show`, TypeError";
     let found = broken(&*run_of(&throws));
     assert!(found[0].2.starts_with(why), "{found:?}");
+    for (code, cause) in [
+        ("node.show(() => { node });", "as in {seen} or () => ({count}), but got undefined"),
+        ("node.show(async () => ({}));", "needs a function without `async`"),
+        ("node.show(() => ({ typo })); for (;;) await node.sleep(100);", "typo is not defined"),
+        ("node.show({}); node.invariant('x', (all) => all.map(() => false));", "use every(…)"),
+    ] {
+        let found = broken(&*run_of(&with_given("own_echo", code)));
+        assert!(found[0].2.contains(cause), "{found:?}");
+    }
     assert!(violations("own_echo", ONE_LEADER).ends_with("but the code has no node.show"));
     let lazy = "node.invariant('x', () => console.assert(() => false));";
     assert!(violations("own_echo", lazy).contains("needs a condition, but got a function"));
@@ -192,7 +201,7 @@ fn invariants_do_not_change_the_run() {
     let [plain, watched] = [text(lines, &code), with_given(lines, &code)].map(|it| run_of(&it));
     assert_eq!((plain.digest(), broken(&*watched).len()), (watched.digest(), 1));
 
-    let writes = with_given("own_echo", "node.show(() => node.disk.set('a', 1));");
+    let writes = with_given("own_echo", "node.show(() => ({ a: node.disk.set('a', 1) }));");
     assert!(broken(&*run_of(&writes))[0].2.contains("read its `node.show`, it sent, wrote"));
 }
 

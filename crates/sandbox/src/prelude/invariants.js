@@ -43,8 +43,8 @@ export function report() {
   try {
     patch = changes();
   } catch (error) {
-    // To go on would leave the node out of every check. Only the top level may still be defining the values.
-    if (hasOpened()) stopAt(error);
+    // To go on would leave the node out of every check. But the top level may still reach a declaration.
+    if (hasOpened() || !`${error}`.endsWith('is not initialized')) stopAt(error);
     mirrors = [];
     patch = [0];
   }

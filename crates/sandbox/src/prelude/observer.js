@@ -54,7 +54,9 @@ function checkAll() {
       nodes.push(values);
     }
     try {
-      if (check(nodes, memory) === false) emit('assert', name, '');
+      const result = check(nodes, memory);
+      if (result === false) emit('assert', name, '');
+      if (Array.isArray(result) && result.includes(false)) stop(`“${name}” returns an array; use every(…) for one answer`);
     } catch (error) {
       const hint = error instanceof ReferenceError ? '; an invariant sees only its arguments, so show that value' : '';
       stop(`“${name}” threw ${error instanceof Error ? describe(error) : inspect(error)}${hint}`, placeOf(error));

@@ -2,7 +2,7 @@
 // Only a run with invariants also reads them after each event.
 
 import { misuse } from './errors.js';
-import { emit } from './host.js';
+import { emit, settings } from './host.js';
 import { inspect } from './inspect.js';
 import { openCalls } from './messages.js';
 import { stringify } from './values.js';
@@ -20,10 +20,16 @@ export function show(values) {
 
 /** @param {any} values */
 function add(values) {
+  for (const name of Object.keys(checked(values))) readers.set(name, () => values[name]);
+}
+
+/** @param {any} values */
+function checked(values) {
   if (typeof values !== 'object' || values === null || Symbol.iterator in values) {
     throw misuse('node.show needs names and values, as in {seen} or () => ({count})', values);
   }
-  for (const name of Object.keys(values)) readers.set(name, () => values[name]);
+  if (settings.isStrict && values instanceof Promise) throw misuse('node.show needs a function without `async`', values);
+  return values;
 }
 
 /** Returns the whole values. */
@@ -31,7 +37,7 @@ export function readShown() {
   /** @type {Record<string, unknown>} */
   const values = {};
   if (readers.size > 0) readers.forEach((read, name) => (values[name] = read()));
-  functions.forEach((read) => Object.assign(values, read()));
+  functions.forEach((read) => Object.assign(values, checked(read())));
   return values;
 }
 

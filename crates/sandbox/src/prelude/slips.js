@@ -7,10 +7,16 @@ import { stop } from './errors.js';
  * @type {(name: string, call: Function) => void}
  */
 export function requireBrackets(name, call) {
+  const refuse = () => stop(`${name} is a function; call it with ()`);
   const others = new Proxy(Function.prototype, {
     get(plain, key) {
       const isOfList = typeof key === 'symbol' ? key === Symbol.iterator : key === 'length' || !(key in plain);
-      return isOfList && key !== 'then' ? stop(`${name} is a function; call it with ()`) : Reflect.get(plain, key);
+      return isOfList && key !== 'then' ? refuse() : Reflect.get(plain, key);
+    },
+    // That is `for (… in node.peers)`.
+    ownKeys(plain) {
+      refuse();
+      return Reflect.ownKeys(plain);
     },
   });
   Reflect.deleteProperty(call, 'length');
@@ -30,7 +36,8 @@ export function requireAwait() {
   }
 }
 
-/** @param {unknown} holds The first argument of `console.assert`. */
+/** @param {unknown} holds The first argument of `console.assert`, which may also ask whether a function exists. */
 export function checkCondition(holds) {
-  if (typeof holds === 'function') stop('console.assert needs a condition, but got a function, which counts as true');
+  const isInline = typeof holds === 'function' && holds.name === '' && holds.length === 0;
+  if (isInline) stop('console.assert needs a condition, but got a function, which counts as true');
 }
