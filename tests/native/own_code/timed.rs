@@ -54,7 +54,7 @@ fn a_long_partition_outlasts_ten_tries_and_its_failure_replays_from_its_text() {
 fn the_time_to_settle_does_not_grow_when_a_failure_is_fuzzed_again() {
     let code = "node.on('read', () => {}); node.on('write', () => {}); node.on('cas', () => {});";
     let failure = |text: &str| refute(text, &[Stage::Timed], 1).unwrap().1.scenario.to_text();
-    let first = failure(&text("own_kv settle=3s", code));
+    let first = failure(&text("own_kv settle=1s", code));
     assert!(first.contains("settle=12s"), "{first}");
     assert!(failure(&first).contains("settle=12s"), "{}", failure(&first));
 }

@@ -15,6 +15,8 @@ pub const FEWEST_PEERS: u32 = 3;
 /// of nodes count as one run of the plan: the second number if the nodes have to agree, which gives bugs more
 /// room to hide.
 const DEEDS_PER_RUN: [u64; 2] = [1_500, 5_000];
+/// A run with five nodes gets this percentage of them. The mistakes that need five nodes show early.
+const SHARE_OF_FIVE: u64 = 60;
 /// Starting a node takes as long as so many events.
 const DEEDS_PER_START: u64 = 20;
 
@@ -52,7 +54,8 @@ impl<'a> Series<'a> {
         };
         let terms = self.runs.terms();
         let starts = DEEDS_PER_START * u64::from(terms.peers);
-        let enough = DEEDS_PER_RUN[usize::from(terms.ready_at > 0)];
+        let share = if self.stage == Stage::Five { SHARE_OF_FIVE } else { 100 };
+        let enough = DEEDS_PER_RUN[usize::from(terms.ready_at > 0)] * share / 100;
         let (mut all_deeds, mut events, mut effort, mut undecided) = (0, 0, 0, 0);
         loop {
             let Attempt { scenario, played, deeds } = adversary.attempt(&self.runs, true).await?;

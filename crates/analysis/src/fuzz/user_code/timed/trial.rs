@@ -21,11 +21,9 @@ const CLIENTS_PER_PEER: u32 = 12;
 /// Where nodes have to agree, their clients wait as long as Maelstrom's. An answer that comes after two
 /// elections can still be a wrong one.
 const LONG_TIMEOUT: Time = 5 * SECOND;
-/// Such nodes also get this much more time to recover, because a story leaves more to repair than
+/// Such nodes also get at least this time to recover, because a story leaves more to repair than
 /// `settle` is meant for. What remains to be caught is code that is stuck.
-const LONG_SETTLE: u64 = 4;
-/// A longer `settle` stays as it is, so that it does not grow each time a failure is fuzzed again.
-const SETTLE_ENOUGH: Time = 12 * SECOND;
+const LONG_SETTLE: Time = 12 * SECOND;
 /// The verdicts are read after every so many events.
 const JUDGED_EVERY: u64 = 32;
 const SEED_MAX: u64 = 99_999;
@@ -67,8 +65,8 @@ impl Adversary {
         let mut scenario = runs.scenario(seed, CLIENTS_PER_PEER * terms.peers, Vec::new());
         if terms.ready_at > 0 {
             let (info, setup) = (scenario.entry.info, &mut scenario.setup);
-            let settle = SETTLE_ENOUGH.min(LONG_SETTLE * terms.settle).max(terms.settle);
-            Runs::set(&mut setup.params, info, "settle", ParamValue::Duration(settle));
+            let settle = ParamValue::Duration(LONG_SETTLE.max(terms.settle));
+            Runs::set(&mut setup.params, info, "settle", settle);
             setup.clients.timeout = setup.clients.timeout.max(LONG_TIMEOUT);
         }
         scenario
