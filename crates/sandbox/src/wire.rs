@@ -30,6 +30,7 @@ pub fn configure(Program { code, role }: &Program) -> String {
         "isObserver": *role == Role::Observer,
         "hasClasses": signs.iter().any(|sign| code.contains(sign)),
         "hasShow": code.contains("show"),
+        "assertsArrow": code.replace(' ', "").contains("assert(()=>"),
     });
     format!("[\"configure\",null,null,{settings}]")
 }

@@ -301,7 +301,7 @@ fn forgotten_brackets_and_a_forgotten_await() {
     }
     let code = "const { peers } = node, later = node.sleep(1);
         later.value = 5;
-        console.assert(peers), console.assert((req) => req);
+        console.assert(peers), console.assert([() => {}][0]);
         console.log(later.value, peers.call(null), await node.nodeId.bind(node)(), peers, later);";
     let told = "n1: 5 [] n1 [function peers] [Promise]";
     assert_eq!(logs("own_echo nodes=1", code), [told]);

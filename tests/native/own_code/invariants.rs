@@ -169,7 +169,8 @@ fn an_invariant_is_not_left_without_values_in_silence() {
         ("node.show(() => { node });", "as in {seen} or () => ({count}), but got undefined"),
         ("node.show(async () => ({}));", "needs a function without `async`"),
         ("node.show(() => ({ typo })); for (;;) await node.sleep(100);", "typo is not defined"),
-        ("node.show({}); node.invariant('x', (all) => all.map(() => false));", "use every(…)"),
+        ("node.show({}); node.invariant('x', (all) => all.filter(() => false));", "returns []"),
+        ("node.invariant('x', () => 'two leaders');", "must return true, false or nothing"),
     ] {
         let found = broken(&*run_of(&with_given("own_echo", code)));
         assert!(found[0].2.contains(cause), "{found:?}");

@@ -8,6 +8,8 @@ export const settings = {
   hasClasses: false,
   /** Whether the code mentions `show`. */
   hasShow: false,
+  /** Whether it has `assert(() =>`. */
+  assertsArrow: false,
   /** True while the shown values are read for the observer. */
   isReporting: false,
 };

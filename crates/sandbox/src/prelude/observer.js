@@ -56,7 +56,7 @@ function checkAll() {
     try {
       const result = check(nodes, memory);
       if (result === false) emit('assert', name, '');
-      if (Array.isArray(result) && result.includes(false)) stop(`“${name}” returns an array; use every(…) for one answer`);
+      if (result && result !== true) stop(`“${name}” must return true, false or nothing, but returns ${inspect(result, 80, 1)}`);
     } catch (error) {
       const hint = error instanceof ReferenceError ? '; an invariant sees only its arguments, so show that value' : '';
       stop(`“${name}” threw ${error instanceof Error ? describe(error) : inspect(error)}${hint}`, placeOf(error));

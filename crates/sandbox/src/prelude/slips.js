@@ -1,6 +1,7 @@
 // Stops a strict node where a forgotten `()` or `await` would silently give `undefined`, 0 or true.
 
 import { stop } from './errors.js';
+import { settings } from './host.js';
 
 /**
  * Lets `node.peers.length` and the like stop the node.
@@ -36,8 +37,8 @@ export function requireAwait() {
   }
 }
 
-/** @param {unknown} holds The first argument of `console.assert`, which may also ask whether a function exists. */
+/** @param {unknown} holds The first argument of `console.assert`. A node may also ask whether a callback exists. */
 export function checkCondition(holds) {
-  const isInline = typeof holds === 'function' && holds.name === '' && holds.length === 0;
-  if (isInline) stop('console.assert needs a condition, but got a function, which counts as true');
+  if (typeof holds !== 'function' || !(settings.isObserver || settings.assertsArrow)) return;
+  stop('console.assert needs a condition, but got a function, which counts as true');
 }
