@@ -1,7 +1,7 @@
 //! Counts the events until a code task refutes each wrong program of `tests/data/code/wrong`.
 //!
 //! ```sh
-//! cargo bench --features wasmtime --bench wrong_programs                # all, in about an hour
+//! cargo bench --features wasmtime --bench wrong_programs                # all, in half an hour
 //! cargo bench --features wasmtime --bench wrong_programs -- raft/ 7000  # some names, from another seed
 //! cargo bench --features wasmtime --bench wrong_programs -- --today     # only the last column
 //! ```
