@@ -45,10 +45,10 @@ fn a_planted_bug_is_found_and_named() {
             "that is refused",
         ),
         ("rw-register", "txn.forEach(apply)", "txn.reverse().forEach(apply)", "from the middle of"),
-        ("rw-register", "read_committed", "serializable", "not serializable"),
+        ("rw-register", "read_committed", "serializable", "Not serializable: no serial order"),
     ] {
         let sentence = failure(&solution(name).replace(right, wrong), 10).unwrap_or_default();
-        assert!(sentence.to_lowercase().contains(expected), "{name} with `{wrong}`: {sentence}");
+        assert!(sentence.contains(expected), "{name} with `{wrong}`: {sentence}");
     }
 }
 
