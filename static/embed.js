@@ -4,7 +4,7 @@
 //
 // makes a figure of every code block marked `interleave`, and of every picture that links to a
 // scenario. Parameters of frames can follow the address of the script: `embed.js?theme=dark`; with
-// `embed.js?manual` nothing happens until the page calls `render`. docs/embedding.md describes both
+// `embed.js?manual` nothing happens until the page calls `render`. docs/guides/embedding.md describes both
 // the parameters and the messages; embed.d.ts has the types.
 
 // A bundler moves this script away from the site. Then the page says where the site is:

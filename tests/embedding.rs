@@ -18,7 +18,7 @@ fn wrong(query: &str) -> (Query, Vec<String>) {
 
 #[test]
 fn the_documentation_has_the_table_of_the_parser() {
-    let docs = include_str!("../docs/embedding.md");
+    let docs = include_str!("../docs/guides/embedding.md");
     let rows = docs.lines().skip_while(|line| !line.starts_with("| parameter")).skip(2);
     let rows: Vec<Vec<String>> = rows
         .take_while(|line| line.starts_with('|'))

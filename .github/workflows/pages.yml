@@ -1,5 +1,5 @@
 # Publishes the site on GitHub Pages: by hand, and after each push to `main`. It does not wait for the
-# tests. docs/hosting.md lists the three steps that a fork needs.
+# tests. docs/guides/hosting.md lists the three steps that a fork needs.
 #
 # A deployment replaces the whole site. So the branch `versions` keeps the folder `v/`, which has a
 # copy of the page for each version in Cargo.toml, and every deployment includes it.

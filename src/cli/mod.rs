@@ -1,7 +1,7 @@
 //! The command line: a file for each command, with its options and its examples.
 //!
 //! Exit code 0: success; 1: a check failed, with a reason on each line; 2: the input is wrong, with
-//! a line on standard error for each error; 3: undecided. `docs/command-line.md` is the manual.
+//! a line on standard error for each error; 3: undecided. `docs/reference/command-line.md` is the manual.
 
 mod anomalies;
 mod bench;

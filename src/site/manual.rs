@@ -36,55 +36,55 @@ const INDEX: &[(&str, &[Part])] = &[
     (
         "Teaching",
         parts! {
-            "practice": "Generated problems on the five subjects, which the engine judges.", "exam, quiz, drill";
-            "exercises": "Enter a problem from a textbook, and let the engine answer it.", "";
-            "sql": "Type concurrent sessions, and see what PostgreSQL and MySQL do.", "";
-            "lecturers": "A whole semester, from the first lecture to the grades.",
+            "guides/practice": "Generated problems on the five subjects, which the engine judges.", "exam, quiz, drill";
+            "guides/exercises": "Enter a problem from a textbook, and let the engine answer it.", "";
+            "guides/sql": "Type concurrent sessions, and see what PostgreSQL and MySQL do.", "";
+            "guides/lecturers": "A whole semester, from the first lecture to the grades.",
                 "teach, teacher, instructor, semester, Moodle, Canvas, ILIAS, LMS, SCORM";
-            "lessons": "The Markdown of a lesson, with its questions and exercises.",
+            "guides/lessons": "The Markdown of a lesson, with its questions and exercises.",
                 "own lesson, author, editor, quiz";
-            "code-tasks": "Exercises in which students write the code of the nodes.", "programming, autograder";
-            "courses": "Our lessons and your own in chapters: as a link, a file or a handout.",
+            "guides/code-tasks": "Exercises in which students write the code of the nodes.", "programming, autograder";
+            "guides/courses": "Our lessons and your own in chapters: as a link, a file or a handout.",
                 "own course, syllabus, print, PDF, worksheet";
-            "translating": "Lessons and courses in another language.",
+            "guides/translating": "Lessons and courses in another language.",
                 "translate, translation, German, Deutsch, right to left, Arabic, Hebrew";
-            "homework": "Result links of students, and grading them.",
+            "guides/homework": "Result links of students, and grading them.",
                 "grade, assignment, marks, gradebook, CSV";
-            "hand-ins": "The exports of platforms and mail programs that grading reads.",
+            "reference/hand-ins": "The exports of platforms and mail programs that grading reads.",
                 "submissions, zip, mailbox, Moodle, Canvas";
-            "scorm": "What a learning platform gets and keeps of a lesson or a course.",
+            "reference/scorm": "What a learning platform gets and keeps of a lesson or a course.",
                 "SCORM, Moodle, LMS, package, attempt, resume, interactions";
-            "misconceptions": "Common wrong statements, each with a run in which it fails.", "myths";
+            "concepts/misconceptions": "Common wrong statements, each with a run in which it fails.", "myths";
         },
     ),
     (
         "Publishing",
         parts! {
-            "embedding": "Runs and lessons in slides, course pages and notebooks.",
+            "guides/embedding": "Runs and lessons in slides, course pages and notebooks.",
                 "embed, iframe, Moodle, reveal.js, Quarto, MkDocs, Jupyter, slides, blog, sandbox";
-            "hosting": "Serving your own copy of the site.", "install, npm, offline, MkDocs, Jekyll";
+            "guides/hosting": "Serving your own copy of the site.", "install, npm, offline, MkDocs, Jekyll";
         },
     ),
     (
         "Reference",
         parts! {
-            "designs": "Composing your own system on the stage.", "system design, architecture, editor";
-            "design-text": "Parts, calls and their settings.", "";
-            "own-code": "Your own JavaScript on the nodes: workloads, checks and fuzzing.",
+            "guides/designs": "Composing your own system on the stage.", "system design, architecture, editor";
+            "reference/design-text": "Parts, calls and their settings.", "";
+            "guides/own-code": "Your own JavaScript on the nodes: workloads, checks and fuzzing.",
                 "code, programming";
-            "maelstrom": "From a solution in Go to a picture of its failure.",
+            "guides/maelstrom": "From a solution in Go to a picture of its failure.",
                 "Gossip Glomers, Rust, Python, WASI";
-            "maelstrom-reference": "Faults, verdicts, WASI modules and limits.", "nemesis";
-            "node-interface": "The functions that your code can call, and its limits.", "API, JavaScript";
-            "scenario-format": "The syntax of scenarios, and links.", "script";
-            "system-notes": "Details of some systems that their tables leave out.", "";
-            "load": "Arrivals, queues, bandwidth, metrics and sweeps.", "";
-            "design-answers": "The breaking point of a design, and the single faults that break it.", "capacity, bottleneck, SLO, single point of failure";
-            "request-traces": "Where one request of a design went, and what it waited for.", "";
-            "command-line": "Installation, commands and exit codes.", "CLI, terminal";
-            "client-histories": "Checking histories of Jepsen, Elle and Porcupine.", "";
-            "traces": "Importing logs of other programs, and exporting runs.", "ShiViz, Mermaid";
-            "limits": "What is not simulated, sizes and browsers.", "";
+            "reference/maelstrom-reference": "Faults, verdicts, WASI modules and limits.", "nemesis";
+            "reference/node-interface": "The functions that your code can call, and its limits.", "API, JavaScript";
+            "reference/scenario-format": "The syntax of scenarios, and links.", "script";
+            "reference/system-notes": "Details of some systems that their tables leave out.", "";
+            "concepts/load": "Arrivals, queues, bandwidth, metrics and sweeps.", "";
+            "guides/design-answers": "The breaking point of a design, and the single faults that break it.", "capacity, bottleneck, SLO, single point of failure";
+            "guides/request-traces": "Where one request of a design went, and what it waited for.", "";
+            "reference/command-line": "Installation, commands and exit codes.", "CLI, terminal";
+            "guides/client-histories": "Checking histories of Jepsen, Elle and Porcupine.", "";
+            "guides/traces": "Importing logs of other programs, and exporting runs.", "ShiViz, Mermaid";
+            "reference/limits": "What is not simulated, sizes and browsers.", "";
         },
     ),
 ];

@@ -1,10 +1,10 @@
 // Measures the build in `dist/` and its kernel, and compares the results with the budgets. A
 // program, not a test.
 //
-//   cargo xtask bench                      builds everything, then this, and rewrites docs/benchmarks.md
+//   cargo xtask bench                      builds everything, then this, and rewrites docs/reference/benchmarks.md
 //   node tests/browser/bench.mjs FILE      the same without building; FILE is what
 //                                          `interleave bench --json` printed
-//   … --write                              rewrites docs/benchmarks.md
+//   … --write                              rewrites docs/reference/benchmarks.md
 //   … --only sizes,load,embeds,frames,gossip,diagram,idle,rates,seek,memory,search,orders,hostile,stop,hours,thousand,designs,code,maelstrom,grading
 
 import { execFileSync } from 'node:child_process';
@@ -939,7 +939,7 @@ const browser = await launch(['--enable-precise-memory-info']);
 const server = await serve();
 try {
   for (const name of chosen) await parts[name](browser, server);
-  if (options.write) writeFileSync(join(project, 'docs/benchmarks.md'), page(browser.version()));
+  if (options.write) writeFileSync(join(project, 'docs/reference/benchmarks.md'), page(browser.version()));
   const missed = rows.filter(({ kept }) => kept === false).length;
   console.log(missed ? `${missed} budgets are missed` : 'every budget is kept');
 } finally {

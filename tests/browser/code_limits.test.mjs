@@ -65,7 +65,7 @@ test('the code is edited in a sandboxed frame, and only read in a locked one', {
 });
 
 // Other tests check the hashes of the inline scripts.
-const POLICY = /default-src.*\n.*/.exec(read('docs/hosting.md'))[0].replace('\n', '').replace('HASHES', "'unsafe-inline'");
+const POLICY = /default-src.*\n.*/.exec(read('docs/guides/hosting.md'))[0].replace('\n', '').replace('HASHES', "'unsafe-inline'");
 
 test('the editor works offline, under the documented policy',
   { serviceWorkers: 'allow', headers: { 'content-security-policy': POLICY } }, async ({ open, app, page, context }) => {

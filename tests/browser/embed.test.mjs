@@ -408,7 +408,7 @@ test('the link to the full page keeps all interventions', async ({ open, app, pa
 
 /** The policy of the documentation, with the hashes of this build. */
 function policy() {
-  const docs = readFileSync(join(project, 'docs/hosting.md'), 'utf8');
+  const docs = readFileSync(join(project, 'docs/guides/hosting.md'), 'utf8');
   const html = readFileSync(join(dist, 'index.html'), 'utf8');
   const inline = [...html.matchAll(/<script(?![^>]*\ssrc=)[^>]*>([\s\S]*?)<\/script>/g)];
   const hashes = inline.map(([, script]) =>
@@ -449,12 +449,12 @@ test('the documentation has the keys of the help', async ({ open, app, page }) =
   const cell = (text) => text.replaceAll('|', '\\|');
   const lines = rows.map(([keys, what]) => `| ${cell(keys)} | ${cell(what)} |`);
   const table = ['| key | does |', '|---|---|', ...lines].join('\n');
-  const path = join(project, 'docs/embedding.md');
+  const path = join(project, 'docs/guides/embedding.md');
   const docs = readFileSync(path, 'utf8');
   const wanted = docs.replace(/(<!-- keys:[^\n]*-->\n)[\s\S]*?(<!-- \/keys -->)/, (_, begin, end) =>
     `${begin}${table}\n${end}`);
   if (process.env.UPDATE_EXPECT) writeFileSync(path, wanted);
-  const stale = 'UPDATE_EXPECT=1 writes the table of docs/embedding.md anew';
+  const stale = 'UPDATE_EXPECT=1 writes the table of docs/guides/embedding.md anew';
   assert.ok(docs === wanted || process.env.UPDATE_EXPECT, `${stale}; it should be\n${table}`);
 });
 

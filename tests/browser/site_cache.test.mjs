@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { cachedSite, writeSite } from '../../xtask/site.mjs';
 import { assert, journey } from './support.mjs';
 
-const FILES = ['Cargo.lock', 'Cargo.toml', 'build.rs', 'crates/sim/lib.rs', 'docs/load.md', 'src/site/home.js'];
+const FILES = ['Cargo.lock', 'Cargo.toml', 'build.rs', 'crates/sim/lib.rs', 'docs/concepts/load.md', 'src/site/home.js'];
 
 journey('the site is made again after any change outside of src/ui', async ({ t }) => {
   const root = mkdtempSync(join(tmpdir(), 'interleave-site-'));

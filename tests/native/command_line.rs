@@ -37,7 +37,7 @@ fn commands() -> Vec<String> {
 
 #[test]
 fn the_manual_has_the_synopsis_of_every_command() {
-    let manual = fs::read_to_string(project("docs/command-line.md")).expect("the manual");
+    let manual = fs::read_to_string(project("docs/reference/command-line.md")).expect("the manual");
     for command in commands() {
         let help = printed(&["help", &command]);
         assert_eq!(help, printed(&[&command, "--help"]));

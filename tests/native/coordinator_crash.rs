@@ -121,8 +121,8 @@ fn the_table_of_the_documentation_is_what_the_protocols_do() {
         let cells = columns.each_ref().map(|column| column[place].as_str()).join(" | ");
         table.push_str(&format!("| {row} | {cells} |\n"));
     }
-    let text = include_str!("../../docs/commit-protocols.md");
+    let text = include_str!("../../docs/concepts/commit-protocols.md");
     let (_, text) = text.split_once("<!-- generated -->\n").expect("where it begins");
     let (written, _) = text.split_once("<!-- end -->").expect("where it ends");
-    assert_eq!(table, written, "put this table into docs/commit-protocols.md:\n{table}");
+    assert_eq!(table, written, "put this table into docs/concepts/commit-protocols.md:\n{table}");
 }

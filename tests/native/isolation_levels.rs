@@ -168,7 +168,7 @@ fn shown(level: Level) -> BTreeMap<&'static str, u64> {
 
 #[test]
 fn the_table_of_the_documentation_is_what_the_levels_do() {
-    let text = include_str!("../../docs/isolation-levels.md");
+    let text = include_str!("../../docs/concepts/isolation-levels.md");
     let (_, text) = text.split_once("<!-- generated -->\n").expect("where it begins");
     let (written, _) = text.split_once("<!-- end -->").expect("where it ends");
     let entry = protocols::find("mvcc").expect("the protocol");

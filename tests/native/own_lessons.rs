@@ -21,7 +21,7 @@ fn line_of(text: &str, start: &str) -> usize {
 
 #[test]
 fn the_template_is_the_example_of_the_manual_and_has_no_problem() {
-    assert!(include_str!("../../docs/lessons.md").contains(TEMPLATE));
+    assert!(include_str!("../../docs/guides/lessons.md").contains(TEMPLATE));
     assert_eq!(review(&own::read(TEMPLATE).expect("a lesson")), []);
 }
 

@@ -1,4 +1,4 @@
-//! Every form of line in `docs/scenario-format.md`: what it means, and what its mistakes are told.
+//! Every form of line in `docs/reference/scenario-format.md`: what it means, and what its mistakes are told.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;

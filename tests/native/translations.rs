@@ -24,7 +24,7 @@ fn lesson_in(tag: &str, lines: &str) -> String {
 #[test]
 fn the_manual_translates_every_word() {
     let german = language::template("de-AT");
-    assert!(include_str!("../../docs/translating.md").contains(&german));
+    assert!(include_str!("../../docs/guides/translating.md").contains(&german));
     let german = language("de", &german);
     for word in words::ALL {
         assert_eq!(german.tag_of(*word), "de", "{}", word.english());

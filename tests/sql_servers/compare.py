@@ -2,7 +2,7 @@
 """Starts PostgreSQL and MySQL, records random schedules, and compares `interleave sql` with them.
 
 Each schedule is played at least twice, and is dropped if it does not repeat. The exit code is 1 if
-fewer agree than docs/sql.md promises. A hundred seeds take about five minutes.
+fewer agree than docs/guides/sql.md promises. A hundred seeds take about five minutes.
 """
 import argparse
 import gzip

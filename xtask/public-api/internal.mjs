@@ -1,5 +1,5 @@
 // Finds the engines' states and messages, which are not promised even where the API docs show them.
-// docs/compatibility.md states the rule.
+// docs/reference/compatibility.md states the rule.
 
 import { fieldsOf, mentioned } from './rustdoc.mjs';
 

@@ -9,7 +9,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
-/// Measures everything that has a budget, and rewrites docs/benchmarks.md.
+/// Measures everything that has a budget, and rewrites docs/reference/benchmarks.md.
 pub fn bench(mut arguments: Arguments) -> Result<(), Stop> {
     let only = arguments.value("--only")?;
     let no_build = arguments.flag("--no-build");

@@ -146,7 +146,7 @@ fn help() -> String {
     }
     text.push_str(
         "\nThe quick tests have the parts lints, native and journeys. --all adds more-lints, release,\n\
-         browsers and long. docs/contributing.md says what each part checks.\n\
+         browsers and long. docs/contributing/contributing.md says what each part checks.\n\
          \nINTERLEAVE_BROWSER names the browser of the tests; without it, Chromium or Chrome is\n\
          looked for on the PATH.\n",
     );

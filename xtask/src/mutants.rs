@@ -1,4 +1,4 @@
-//! `mutants`: mutation testing of the engines. See docs/mutation-testing.md.
+//! `mutants`: mutation testing of the engines. See docs/contributing/mutation-testing.md.
 //!
 //! Every mutant needs a build, and its checks need all engines. So this assembles a
 //! workspace in which a copy of each engine is a small crate of its own.

@@ -1,6 +1,6 @@
 //! A design as data: its parts, their calls and the kinds of request.
 //!
-//! `docs/design-text.md` describes the lines. They reach this layer as lists of words, so that it
+//! `docs/reference/design-text.md` describes the lines. They reach this layer as lists of words, so that it
 //! knows neither the lexer nor the engine: the parser has a [`Composer`] turn them into
 //! entries of [`Setup::given`], and the engine and the page's forms get a [`Blueprint`] back from
 //! these entries. So a design is an ordinary setup, which can be swept, fuzzed and printed.

@@ -1,6 +1,6 @@
 //! The markup of a frame, as authors paste it into their own pages.
 //!
-//! Every frame that the page hands out is written here. `docs/embedding.md` gives the reason for
+//! Every frame that the page hands out is written here. `docs/guides/embedding.md` gives the reason for
 //! each attribute.
 
 /// The height that a lesson or a course needs, in CSS pixels.

@@ -1,7 +1,7 @@
 //! The parameters in the query of the address.
 //!
 //! [`PARAMS`] is the single table: the parser uses it, the notice about a wrong value quotes it,
-//! and a test compares it with the table in `docs/embedding.md`.
+//! and a test compares it with the table in `docs/guides/embedding.md`.
 
 use interleave_draw::text;
 use interleave_scenario::lex::is_hidden;

@@ -18,7 +18,7 @@
 //! *Invariant:* effects, fuel and faults depend only on the code and its inputs: not on the
 //! runtime, on what was cached, or on who has looked at the node.
 //!
-//! `docs/node-interface.md` describes what the code sees.
+//! `docs/reference/node-interface.md` describes what the code sees.
 
 mod turn;
 mod program;

@@ -1,6 +1,6 @@
 //! The scenario format: the text that users edit, links carry and tests run.
 //!
-//! `docs/scenario-format.md` describes the text. Other layers import the modules of the folders from
+//! `docs/reference/scenario-format.md` describes the text. Other layers import the modules of the folders from
 //! here: `scenario::lex`, `scenario::run`.
 //!
 //! Parsing yields a document that remembers comments, order and spacing, and diagnostics with line,

@@ -11,7 +11,7 @@ use interleave::lesson::{FullLesson, own};
 
 /// The lesson of the manual.
 fn example() -> &'static str {
-    let manual = include_str!("../../../docs/code-tasks.md");
+    let manual = include_str!("../../../docs/guides/code-tasks.md");
     manual.split("````").nth(1).and_then(|it| it.strip_prefix("markdown\n")).expect("an example")
 }
 

@@ -1,4 +1,4 @@
-//! What was released keeps working. `docs/compatibility.md` states the promises.
+//! What was released keeps working. `docs/reference/compatibility.md` states the promises.
 //!
 //! The files in `tests/links` and `tests/releases` were written by the releases. Lines are added to
 //! them, and never changed or removed. Only `tests/links/digests` follows the engines.

@@ -59,8 +59,9 @@ fn check(set: &str, postgres: [usize; 2], mysql: [usize; 2]) {
         demand(set, Dialect::MySql, mysql)
     );
     let manual =
-        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/sql.md")).unwrap();
-    assert!(manual.contains(&row), "docs/sql.md lacks the figures of {set}: {row}");
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/guides/sql.md"))
+            .unwrap();
+    assert!(manual.contains(&row), "docs/guides/sql.md lacks the figures of {set}: {row}");
 }
 
 #[test]

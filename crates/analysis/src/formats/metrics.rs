@@ -1,6 +1,6 @@
 //! Writes the metrics of a run with load: a summary in words, and a row for each second as CSV or JSON.
 //!
-//! `docs/load.md` has every column and field. They are only ever added.
+//! `docs/concepts/load.md` has every column and field. They are only ever added.
 
 use super::csv;
 use super::json_lines::Object;

@@ -2,7 +2,7 @@
 //! GoVector) and client histories (Jepsen, Porcupine). Exports logs, JSON lines, Mermaid sequence
 //! diagrams, the metrics of a load, and pictures that contain a link to their run.
 //!
-//! `docs/traces.md` describes the formats. In reading order: from a log's text to its events, by an
+//! `docs/guides/traces.md` describes the formats. In reading order: from a log's text to its events, by an
 //! expression; from its events to a trace that can be drawn, or to errors; the events of a run for
 //! export; the formats.
 //!

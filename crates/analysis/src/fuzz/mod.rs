@@ -2,7 +2,7 @@
 //!
 //! A seed determines a scenario: a cluster, network conditions, clients with requests, and faults.
 //! A run that violates a property becomes an ordinary scenario text, which [`crate::fuzz::shrink`] makes
-//! smaller. `docs/fuzzing.md` describes the kinds of seeds.
+//! smaller. `docs/concepts/fuzzing.md` describes the kinds of seeds.
 //!
 //! Independent faults seldom lead to the rare situations, so most seeds follow a pattern: servers
 //! take over from each other, messages arrive after their sender has moved on, or a node is away

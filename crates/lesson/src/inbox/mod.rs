@@ -2,7 +2,7 @@
 //!
 //! A file is recognized by its content. Archives and mails hold further files, so reading recurses,
 //! and all recursion is in this file. One `Budget` bounds it. No reader fails: what it cannot read
-//! becomes a [`Delivery`] with a problem. `docs/hand-ins.md` describes the formats.
+//! becomes a [`Delivery`] with a problem. `docs/reference/hand-ins.md` describes the formats.
 //!
 //! Where it is unclear whether two things are from one student, they stay two deliveries: a
 //! lecturer sees a row too many, but cannot see a missing one.

@@ -1,4 +1,4 @@
-// What the code can use, as completion offers it. `docs/node-interface.md` is the full description.
+// What the code can use, as completion offers it. `docs/reference/node-interface.md` is the full description.
 
 /**
  * For each object, its members with a line of help, the most useful first. The globals have no object.

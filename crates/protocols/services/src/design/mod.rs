@@ -6,7 +6,7 @@
 //! a single part shows.
 //!
 //! ## Idea
-//! The lines of `docs/design-text.md` name the parts and their calls, and each replica is a node.
+//! The lines of `docs/reference/design-text.md` name the parts and their calls, and each replica is a node.
 //! All parts take *jobs*, which wait for a worker, work, and make their calls step by step (`jobs`),
 //! and all make calls with the same timeouts and cures (`caller`, `routes`). Each kind adds its own
 //! state: `users`, `cache`, `database`, `queue`, `service`. Requests carry real keys, and answers

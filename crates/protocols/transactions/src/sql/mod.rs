@@ -21,7 +21,7 @@
 //! Choose a lower level.
 //!
 //! ## What is left out
-//! Joins, subqueries, foreign keys, savepoints, timeouts, and tables beyond one page: see `docs/sql.md`.
+//! Joins, subqueries, foreign keys, savepoints, timeouts, and tables beyond one page: see `docs/guides/sql.md`.
 //! A crash ends all sessions and rolls back their transactions.
 //!
 //! ## Reference
