@@ -1,4 +1,4 @@
-// Bundles the scripts that use libraries: the search of the home page, and the editor of code.
+// Bundles the scripts of the site's pages, and the editor of code.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -11,11 +11,12 @@ const bundle = (/** @type {import('esbuild').BuildOptions} */ options) =>
   buildSync({ bundle: true, minify: true, target: 'es2023', ...options, metafile: true });
 
 /**
- * Writes `search.js`.
+ * Writes `search.js` and `pages.js`.
  * @param {string} directory The built page.
  */
-export function writeSearch(directory) {
+export function writeScripts(directory) {
   bundle({ entryPoints: [SEARCH], outfile: join(directory, 'search.js') });
+  bundle({ entryPoints: ['src/site/pages.js'], outfile: join(directory, 'pages.js'), format: 'esm' });
 }
 
 /**

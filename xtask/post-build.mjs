@@ -4,12 +4,13 @@
 // files of their own here. The service worker gets the list of all files.
 
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeEditor, writeSearch } from './bundles.mjs';
+import { writeEditor, writeScripts } from './bundles.mjs';
 import { numberImports } from './imports.mjs';
 import { minified, packParts, UNPUBLISHED } from './parts.mjs';
 import { cachedSite, makeSite, writeSite } from './site.mjs';
+import { sourceAddress } from './source.mjs';
 import { writeStyles } from './styles.mjs';
 
 const page = process.env.TRUNK_STAGING_DIR;
@@ -29,7 +30,8 @@ mkdirSync(folder);
 for (const end of ['.js', '_bg.wasm']) renameSync(folder + end, join(folder, `interleave${end}`));
 edit('index.html', (html) => html.replaceAll(name, `${name}/interleave`));
 
-edit('index.html', (html) => html.replace('./style.css', `./${writeStyles(page)}`));
+edit('index.html', (html) => html.replace('./style.css', `./${writeStyles(page, 'index.css', 'style')}`));
+edit('index.html', (html) => html.replace('./pages.css', `./${writeStyles(page, 'pages.css', 'pages')}`));
 edit('index.html', (html) => html.replace('./editor.js', `./${writeEditor(page)}`));
 
 if (release) {
@@ -54,10 +56,14 @@ const files = readdirSync(page, { recursive: true })
   .map((file) => file.replaceAll('\\', '/'));
 edit('sw.js', (worker) => worker.replace('FILES = []', `FILES = ${JSON.stringify(files.sort())}`));
 
-// After the worker's list, so that only readers who search load it.
-writeSearch(page);
+// After the worker's list, so that only their readers load them. Only the README shows an animation.
+writeScripts(page);
+cpSync('docs/pictures', join(page, 'docs/pictures'), { recursive: true, filter: (file) => !file.endsWith('.gif') });
 
 execFileSync('node', ['xtask/copy.mjs', page], { stdio: 'inherit' });
+
+const source = sourceAddress(process.env);
+if (source) edit('index.html', (html) => html.replace('</head>', () => `<meta name="source" content="${source}">\n</head>`));
 
 // The home page, and a page for each lesson and scenario. Only the command line can draw the pixels of
 // link previews, which a page with an address has.

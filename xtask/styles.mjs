@@ -1,4 +1,4 @@
-// Joins the style sheets of static/css into one file of the built page.
+// Joins the style sheets of static/css into files of the built page.
 
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -9,14 +9,16 @@ import { transformSync } from 'esbuild';
 const read = (name) => readFileSync(new URL(`../static/css/${name}`, import.meta.url), 'utf8');
 
 /**
- * Writes the style sheet without comments and white space, under a name that changes with its contents.
+ * Writes a style sheet without comments and white space, under a name that changes with its contents.
  * @param {string} directory The built page.
+ * @param {string} index The file that imports the others.
+ * @param {string} prefix The start of the name.
  * @returns {string} The name of the file.
  */
-export function writeStyles(directory) {
-  const joined = read('index.css').replaceAll(/^@import '([\w-]+\.css)';$/gm, (_, name) => read(name));
+export function writeStyles(directory, index, prefix) {
+  const joined = read(index).replaceAll(/^@import '([\w-]+\.css)';$/gm, (_, name) => read(name));
   const sheet = transformSync(joined, { loader: 'css', minifyWhitespace: true, charset: 'utf8' }).code;
-  const name = `style-${createHash('sha256').update(sheet).digest('hex').slice(0, 16)}.css`;
+  const name = `${prefix}-${createHash('sha256').update(sheet).digest('hex').slice(0, 16)}.css`;
   writeFileSync(join(directory, name), sheet);
   return name;
 }

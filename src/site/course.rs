@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use maud::{Markup, PreEscaped, html};
 
 use super::lesson;
-use super::pages::{Page, footer, header, image};
+use super::pages::{Page, image};
 use crate::draw::Drawing;
 use crate::lesson::FullLesson;
 use crate::lesson::library::{self, CHAPTERS, Chapter};
@@ -22,9 +22,7 @@ const REMEMBER: &str =
 pub fn page(lessons: &[FullLesson]) -> Page {
     let thumbnails = thumbnails(lessons).collect();
     let before = html! {
-        (header(ROOT, html! {}))
         main.site-more { (section(lessons, &thumbnails)) }
-        (footer(ROOT))
         script { (PreEscaped(include_str!("course.js"))) }
     };
     Page {
@@ -37,6 +35,7 @@ pub fn page(lessons: &[FullLesson]) -> Page {
         after: html! {},
         picture: None,
         thumbnails,
+        file: None,
     }
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use maud::{Markup, html};
 
 use super::lesson;
-use super::pages::{Page, header};
+use super::pages::Page;
 use crate::lesson::{FullLesson, Task};
 use crate::narration::glossary::{self, Definition};
 
@@ -30,9 +30,7 @@ pub fn page(lessons: &[FullLesson]) -> Page {
     let description =
         "The vocabulary of distributed systems, each word in one or two plain sentences.";
     let before = html! {
-        (header("../", html! {}))
-        main.text-page.glossary {
-            p { "Reference" }
+        main.prose.glossary {
             h1 { "Glossary" }
             p { (description) }
             nav aria-label="Letters" {
@@ -53,6 +51,7 @@ pub fn page(lessons: &[FullLesson]) -> Page {
         after: html! {},
         picture: None,
         thumbnails: BTreeMap::new(),
+        file: None,
     }
 }
 

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, PreEscaped, html};
 
-use super::pages::{Page, footer, header};
+use super::layout::{footer, header, search_field};
+use super::pages::{Page, family_anchor};
 use super::scenario::preview;
 use super::{catalog, course, lesson, manual, systems};
 use crate::lesson::FullLesson;
@@ -14,8 +15,8 @@ use crate::protocols::Family;
 use crate::scenario::free_play::SUBJECTS;
 use crate::scenario::{design, library, link, parse_full};
 
-/// Returns the home page.
-pub fn page(lessons: &[FullLesson]) -> Page {
+/// Returns the home page. `source` is the address of the project's files.
+pub fn page(lessons: &[FullLesson], source: Option<&str>) -> Page {
     Page {
         path: String::new(),
         title: "Interleave: see how distributed systems work".to_string(),
@@ -24,15 +25,16 @@ pub fn page(lessons: &[FullLesson]) -> Page {
         ),
         live: true,
         before: before(lessons),
-        after: after(lessons),
+        after: after(lessons, source),
         picture: library::all().first().map(preview),
         thumbnails: BTreeMap::new(),
+        file: None,
     }
 }
 
 fn before(lessons: &[FullLesson]) -> Markup {
     html! {
-        (header("", search_field()))
+        (header("", "", search_field()))
         section.hero-text aria-label="About" {
             h1 { "See how distributed systems work. Then break them." }
             p { (SUBJECTS) " run here. Crash a server, split the network, and step back in time." }
@@ -52,19 +54,6 @@ fn before(lessons: &[FullLesson]) -> Markup {
 /// The address of an empty design in the laboratory.
 fn new_design() -> Option<String> {
     link::encode_full(&parse_full(design::EMPTY).ok()?, None).ok()
-}
-
-fn search_field() -> Markup {
-    html! {
-        form.site-search role="search" {
-            input #search type="search" autocomplete="off" maxlength="200" aria-label="Search"
-                placeholder="Search: split brain, Kafka, 2PC …";
-            div #search-results hidden {
-                p role="status" {}
-                ul {}
-            }
-        }
-    }
 }
 
 /// The lessons of each of the five subjects, and its practice.
@@ -88,7 +77,7 @@ fn paths(lessons: &[FullLesson]) -> Markup {
     }
 }
 
-fn after(lessons: &[FullLesson]) -> Markup {
+fn after(lessons: &[FullLesson], source: Option<&str>) -> Markup {
     html! {
         div.site-more {
             div.ways {
@@ -103,7 +92,7 @@ fn after(lessons: &[FullLesson]) -> Markup {
                     p { "Each has its rules, scenarios to run, and flaws that you can switch on." }
                     ul {
                         @for family in Family::ALL {
-                            li { a href={ (systems::PATH) "#" (systems::anchor(family)) } { (family.title()) } }
+                            li { a href={ (systems::PATH) "#" (family_anchor(family)) } { (family.title()) } }
                         }
                         li { a href={ (systems::PATH) "#" (systems::OWN_CODE) } { "Your own code" } }
                     }
@@ -117,7 +106,7 @@ fn after(lessons: &[FullLesson]) -> Markup {
                         li { a href="#/course" { "Make your own course" } }
                         li { a href="#/grade" { "Grade hand-ins" } }
                         li { a href="docs/embedding/" { "Embed a run in slides or a blog" } }
-                        li { a href="docs/scenario-format/" { "Write a scenario" } }
+                        li { a href="docs/first-scenario/" { "Write a scenario" } }
                         li { a href="systems/sql/" { "Type SQL into two consoles" } }
                         li { a href="docs/misconceptions/" { "Common misconceptions" } }
                         li { a href=(manual::PATH) { "The manual" } }
@@ -125,7 +114,7 @@ fn after(lessons: &[FullLesson]) -> Markup {
                     a.onward href="#/write" { "Write your own lesson" }
                 }
             }
-            (footer(""))
+            (footer("", source, None))
             script { (PreEscaped(include_str!("home.js"))) }
         }
     }

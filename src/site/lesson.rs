@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, PreEscaped, html};
 
-use super::pages::{Page, header};
+use super::layout::header;
+use super::pages::Page;
 use super::scenario::THUMBNAIL;
 use crate::draw::{Drawing, Theme, svg};
 use crate::lesson::evidence::SCREENS;
@@ -21,7 +22,7 @@ pub fn page(lesson: &FullLesson, place: Markup) -> Page {
     // Escaped, so that no text can end the script element.
     let json = lesson.to_json().replace('<', "\\u003c");
     let before = html! {
-        (header("./", place))
+        (header("./", "", place))
         script #lesson type="application/json" { (PreEscaped(json)) }
     };
     let after = html! {
@@ -66,6 +67,7 @@ pub fn page(lesson: &FullLesson, place: Markup) -> Page {
         after,
         picture: Some(Box::new(move || poster(&pictured, 1200.0, 630.0))),
         thumbnails: BTreeMap::new(),
+        file: None,
     }
 }
 

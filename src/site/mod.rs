@@ -1,10 +1,17 @@
 //! The static pages around the laboratory.
 //!
 //! The build runs this on the finished folder, in the page's own program or, for link previews, as
-//! `interleave site`. It fills the home page into
-//! `index.html` and writes the course, the systems, the glossary and a page for every lesson, every system, every scenario of the library and
-//! every part of the documentation for authors. Each has a title, a description, a picture for link
-//! previews and text that is readable without WebAssembly.
+//! `interleave site`. It fills the home page into `index.html` and writes all other pages. Each has
+//! a title, a description, and text that is readable without WebAssembly.
+//!
+//! | address | content |
+//! |---|---|
+//! | `course/`, `course/#course-3` | the course with the reader's progress; its third chapter |
+//! | `lessons/ID/`, `…/?step=3`, `…/lesson.md` | a lesson, one of its steps, and its file |
+//! | `systems/`, `systems/ID/`, `scenarios/ID/` | all systems, one of them, and a scenario |
+//! | `docs/`, `docs/NAME/` | the manual |
+//! | `glossary/`, `glossary/#write-skew` | the glossary, and one of its terms |
+//! | `#course`, `#course-3`, `#systems` | lead from the home page to those pages |
 //!
 //! A lesson's steps travel in its page as JSON, and the program shows them one at a time.
 
@@ -13,6 +20,7 @@ mod description;
 mod glossary;
 mod hero;
 mod home;
+mod layout;
 mod lesson;
 mod manual;
 mod pages;
@@ -45,7 +53,7 @@ pub fn generate(folder: &dyn Folder, url: Option<&str>) -> Result<usize, String>
     let url = url.map(|url| url.trim_end_matches('/'));
 
     let mut pages = vec![
-        home::page(&lessons),
+        home::page(&lessons, template.source()),
         course::page(&lessons),
         systems::page(),
         glossary::page(&lessons),
@@ -57,7 +65,7 @@ pub fn generate(folder: &dyn Folder, url: Option<&str>) -> Result<usize, String>
     for page in systems.into_iter().chain(scenarios) {
         pages.push(page?);
     }
-    pages.extend(manual::pages());
+    pages.extend(manual::pages(template.source())?);
     for page in &pages {
         folder.write(&format!("{}index.html", page.path), template.fill(page, url).as_bytes())?;
         for (name, drawing) in &page.thumbnails {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use maud::{Markup, PreEscaped, html};
 
 use crate::draw::{Drawing, Theme, svg};
-use crate::protocols::Entry;
+use crate::protocols::{Entry, Family};
 
 /// A static page.
 pub struct Page {
@@ -17,7 +17,7 @@ pub struct Page {
     pub description: String,
     /// True if the program runs on it.
     pub live: bool,
-    /// The content before the stage, or all of it if the page has no stage.
+    /// The content before the stage. Without a stage, all between the header and the footer.
     pub before: Markup,
     /// The content after the stage.
     pub after: Markup,
@@ -25,6 +25,8 @@ pub struct Page {
     pub picture: Option<Preview>,
     /// Drawings that it shows by [`image`], by name.
     pub thumbnails: BTreeMap<String, Drawing>,
+    /// The file of the project that it shows or describes.
+    pub file: Option<String>,
 }
 
 /// Draws the picture for link previews. Most builds have no address, and never call it.
@@ -37,40 +39,14 @@ impl Page {
     }
 }
 
-/// The header of every static page, with the page's own content at its end.
-pub fn header(root: &str, own: Markup) -> Markup {
-    let home = if root.is_empty() { "./" } else { root };
-    html! {
-        header.site-top {
-            a.brand href=(home) {
-                svg viewBox="0 0 24 24" width="24" height="24" aria-hidden="true" {
-                    path d="M3 6c7 0 11 12 18 12M3 12h18M3 18c7 0 11-12 18-12";
-                }
-                "Interleave"
-            }
-            nav aria-label="Site" {
-                a href={ (home) "course/" } { "Course" }
-                a href={ (home) "systems/" } { "Systems" }
-                a href={ (home) "glossary/" } { "Glossary" }
-                a href={ (home) "#/" } { "Laboratory" }
-            }
-            (own)
-        }
-    }
-}
-
-/// The footer of the pages that lead into the site.
-pub fn footer(root: &str) -> Markup {
-    html! {
-        footer.site-foot {
-            p { "Open source, without cookies and without trackers. " a href={ (root) "licences.txt" } { "Licences" } }
-        }
-    }
-}
-
 /// Returns the address of the page of a system, from the root of the site.
 pub fn system_address(entry: &Entry) -> String {
     format!("systems/{}/", entry.info.id)
+}
+
+/// Returns the id of a family's first system on the page of all systems.
+pub fn family_anchor(family: Family) -> String {
+    format!("systems-{}", family.id())
 }
 
 /// Returns a drawing as an element of a page, in the colours of the page.

@@ -1,10 +1,11 @@
-//! The page of a scenario of the library: its picture, its captions and the way to run it.
+//! The page of a scenario of the library: its live figure and its captions.
 
 use std::collections::BTreeMap;
 
-use maud::html;
+use maud::{Markup, html};
 
-use super::pages::{Page, Preview, header, picture, system_address};
+use super::layout;
+use super::pages::{Page, Preview, picture, system_address};
 use crate::draw::Drawing;
 use crate::draw::scene::FullScene;
 use crate::draw::stage::{self, Lane};
@@ -38,14 +39,11 @@ pub fn page(entry: &'static LibraryEntry) -> Result<Page, String> {
     let says = || scenario.says.iter().map(|say| say.text.as_str());
     let run = run_address("../../", entry);
     let system = format!("../../{}", system_address(scenario.entry));
-    let before = html! {
-        (header("../../", html! {}))
-        main.text-page {
-            p { a href=(system) { (info.title) } }
+    let main = html! {
+        main.prose {
+            p.crumbs { a href=(system) { (info.title) } }
             h1 { (scenario.title) }
-            a.poster-link href=(run) {
-                @if let Some(drawing) = poster(entry, 960.0, 540.0) { (picture(&drawing)) }
-            }
+            (figure(entry))
             p { a.start href=(run) { "Run it" } }
             ol.captions { @for say in says() { li { (explained(say, scenario.entry.family)) } } }
             h2 { (info.title) }
@@ -57,11 +55,18 @@ pub fn page(entry: &'static LibraryEntry) -> Result<Page, String> {
         title: format!("{} · {} · Interleave", scenario.title, info.title),
         description: says().next().unwrap_or(info.summary).to_string(),
         live: false,
-        before,
+        before: html! { div.with-sidebar { (main) (layout::systems_sidebar("../../", scenario.entry)) } },
         after: html! {},
         picture: Some(preview(entry)),
         thumbnails: BTreeMap::new(),
+        file: None,
     })
+}
+
+/// Returns the live figure of a scenario, for a page two folders below the root.
+pub fn figure(entry: &LibraryEntry) -> Markup {
+    let poster = poster(entry, 920.0, 480.0).map(|drawing| picture(&drawing));
+    layout::figure(&run_address("../../", entry), poster.unwrap_or_default())
 }
 
 /// Returns the picture for previews of a link to a scenario.
@@ -70,7 +75,7 @@ pub fn preview(entry: &'static LibraryEntry) -> Preview {
 }
 
 /// Returns a picture of the moment that shows a scenario best.
-pub fn poster(entry: &LibraryEntry, width: f64, height: f64) -> Option<Drawing> {
+fn poster(entry: &LibraryEntry, width: f64, height: f64) -> Option<Drawing> {
     let scenario = entry.full_scenario().ok()?;
     let (at, text) = scenario.highlight();
     drawn(&scenario, at, text, width, height)

@@ -1,13 +1,12 @@
-//! The page of a system: its purpose, its lessons, its rules, its scenarios and their words.
+//! The page of a system: its live figure, its lessons, its rules, its scenarios and their words.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use maud::html;
 
-use super::pages::{Page, header, picture, system_address};
-use super::scenario::{self, poster};
-use super::{description, lesson};
+use super::pages::{Page, family_anchor, system_address};
+use super::{description, layout, lesson, manual, scenario};
 use crate::draw::Drawing;
 use crate::lesson::FullLesson;
 use crate::protocols::Entry;
@@ -27,18 +26,17 @@ pub fn page(entry: &Entry, lessons: &[FullLesson]) -> Result<Page, String> {
         ));
     }
     let first = scenarios.first().map(|(known, _)| *known);
-    let before = html! {
-        (header("../../", html! {}))
-        main.text-page.system {
-            p { (entry.family.title()) }
+    let main = html! {
+        main.prose.system {
+            p.crumbs {
+                a href="../" { "All systems" } " / "
+                a href={ "../#" (family_anchor(entry.family)) } { (entry.family.title()) }
+            }
             h1 { (info.title) }
             p { (info.summary) }
             @if let Some(first) = first {
-                @let run = scenario::run_address("../../", first);
-                a.poster-link href=(run) {
-                    @if let Some(drawing) = poster(first, 960.0, 540.0) { (picture(&drawing)) }
-                }
-                p { a.start href=(run) { "Open it in the laboratory" } }
+                div.playing { (scenario::figure(first)) }
+                p { a.start href=(scenario::run_address("../../", first)) { "Open it in the laboratory" } }
             }
             @if !lessons.is_empty() {
                 h2 { "Lessons" }
@@ -71,10 +69,11 @@ pub fn page(entry: &Entry, lessons: &[FullLesson]) -> Result<Page, String> {
         title: format!("{} · Interleave", info.title),
         description: info.summary.to_string(),
         live: false,
-        before,
+        before: html! { div.with-sidebar { (main) (layout::systems_sidebar("../../", entry)) } },
         after: html! {},
         picture: first.map(scenario::preview),
         thumbnails: BTreeMap::new(),
+        file: manual::engine_file(info.id),
     })
 }
 

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, html};
 
-use super::pages::{Page, footer, header, image, system_address};
+use super::pages::{Page, family_anchor, image, system_address};
 use super::{catalog, system};
 use crate::draw::Drawing;
-use crate::protocols::{Entry, Family, Listing, WORKLOADS};
+use crate::protocols::{Entry, Listing, WORKLOADS};
 use crate::scenario::{link, parse_full};
 
 /// The address of the page, from the root of the site.
@@ -26,16 +26,12 @@ pub fn page() -> Page {
         title: "All systems · Interleave".to_string(),
         description: format!("Distributed systems that run in your browser. {ABOUT}"),
         live: false,
-        before: html! { (header(ROOT, html! {})) main.site-more { (grid(&thumbnails)) (own_code()) } (footer(ROOT)) },
+        before: html! { main.site-more { (grid(&thumbnails)) (own_code()) } },
         after: html! {},
         picture: None,
         thumbnails,
+        file: None,
     }
-}
-
-/// The id of a family's first system.
-pub fn anchor(family: Family) -> String {
-    format!("systems-{}", family.id())
 }
 
 fn grid(thumbnails: &BTreeMap<String, Drawing>) -> Markup {
@@ -50,14 +46,14 @@ fn grid(thumbnails: &BTreeMap<String, Drawing>) -> Markup {
                 }
                 nav aria-label="Families of systems" {
                     @for family in families().map(|entries| entries[0].family) {
-                        a href={ "#" (anchor(family)) } { (family.title()) }
+                        a href={ "#" (family_anchor(family)) } { (family.title()) }
                     }
                     a href={ "#" (OWN_CODE) } { "Your own code" }
                 }
             }
             ul.systems {
                 @for (index, entry) in families().flat_map(|entries| entries.iter().enumerate()) {
-                    li id=[(index == 0).then(|| anchor(entry.family))] {
+                    li id=[(index == 0).then(|| family_anchor(entry.family))] {
                         a href={ (ROOT) (system_address(entry)) } {
                             @if thumbnails.contains_key(entry.info.id) { (image(ROOT, entry.info.id)) }
                             p.overline { (entry.family.title()) }

@@ -2,8 +2,8 @@
 
 use maud::{Markup, html};
 
-use super::hero;
 use super::pages::Page;
+use super::{hero, layout};
 
 /// Markers in `index.html` that each page replaces by its own parts.
 const HEAD: &str = "<!-- site: head -->";
@@ -11,6 +11,10 @@ const BEFORE: &str = "<!-- site: before the stage -->";
 const AFTER: &str = "<!-- site: after the stage -->";
 /// The marker for the picture of the home page's cluster.
 const HOME: &str = "<!-- site: home -->";
+/// The start of the address of the project's files, which the build adds if it knows them.
+const SOURCE: &str = "<meta name=\"source\" content=\"";
+/// The start of the name of the style sheet that only pages without the program need.
+const TEXT_STYLES: &str = "pages-";
 
 /// Applies the theme that the reader has chosen, as `boot.js` does on pages with the program.
 const THEME: &str = "<script>try { document.documentElement.dataset.theme = \
@@ -43,11 +47,19 @@ impl Template {
         for link in &styles {
             let file = link.split_once("href=\"./").and_then(|(_, rest)| rest.split_once('"'));
             let (file, _) = file.ok_or_else(|| format!("index.html: no file in `{link}`"))?;
-            // After the preloads, so that the browser requests the program as early as possible.
-            let style = format!("<style>\n{}</style>\n</head>", read(file)?);
-            inlined = inlined.replace(link, "").replacen("</head>", &style, 1);
+            inlined = inlined.replace(link, "");
+            if !file.starts_with(TEXT_STYLES) {
+                // After the preloads, so that the browser requests the program as early as possible.
+                let style = format!("<style>\n{}</style>\n</head>", read(file)?);
+                inlined = inlined.replacen("</head>", &style, 1);
+            }
         }
         Ok(Template { text: inlined, styles: styles.join("\n") })
+    }
+
+    /// Returns the address of the project's files.
+    pub fn source(&self) -> Option<&str> {
+        Some(self.text.split_once(SOURCE)?.1.split_once('"')?.0)
     }
 
     /// Returns the document of a page.
@@ -55,7 +67,7 @@ impl Template {
         let head = head(page, url).into_string();
         if !page.live {
             let styles = self.styles.replace("href=\"./", &format!("href=\"{}", page.root()));
-            return document(page, &head, &styles);
+            return document(page, &head, &styles, self.source());
         }
         let text = self.text.replace(HEAD, &head);
         let text = text.replace(BEFORE, &page.before.0).replace(AFTER, &page.after.0);
@@ -95,11 +107,19 @@ fn head(page: &Page, url: Option<&str>) -> Markup {
 }
 
 /// A page without the program.
-fn document(page: &Page, head: &str, styles: &str) -> String {
-    let (before, after) = (&page.before.0, &page.after.0);
+fn document(page: &Page, head: &str, styles: &str, source: Option<&str>) -> String {
+    let root = page.root();
+    let body = html! {
+        (layout::header(&root, &page.path, layout::search_field()))
+        (page.before)
+        (layout::footer(&root, source, page.file.as_deref()))
+        script type="module" src={ (root) "pages.js" } {}
+        script defer src={ (root) "search.js" } {}
+    };
+    let body = body.into_string();
     format!(
         "<!doctype html>\n<html lang=\"en\" data-place=\"text\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-         <link rel=\"icon\" href=\"data:,\">\n{head}\n{THEME}\n{styles}\n</head>\n<body>\n{before}{after}\n</body>\n</html>\n"
+         <link rel=\"icon\" href=\"data:,\">\n{head}\n{THEME}\n{styles}\n</head>\n<body>\n{body}\n</body>\n</html>\n"
     )
 }

@@ -81,13 +81,14 @@ test('the page and the command line write the same static pages', async ({ t }) 
   const folder = mkdtempSync(join(tmpdir(), 'interleave-site-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const marks = ['head', 'before the stage', 'after the stage'].map((mark) => `<!-- site: ${mark} -->`);
-  writeFileSync(join(folder, 'index.html'), marks.join('\n'));
+  const source = readFileSync(join(dist, 'index.html'), 'utf8').match(/<meta name="source".*/) ?? [];
+  writeFileSync(join(folder, 'index.html'), [...marks, ...source].join('\n'));
   await output(await program(), ['site', folder], '');
 
   // This template has no program, which the home page and the lessons need, and no style sheet.
   const written = readdirSync(folder, { recursive: true });
   const files = written.filter((file) => /\.\w+$/.test(file) && !/^(lessons.*)?index\.html$/.test(file));
-  const read = (root, file) => readFileSync(join(root, file), 'utf8').replace(/^<link rel="stylesheet".*/m, '');
+  const read = (root, file) => readFileSync(join(root, file), 'utf8').replace(/(^<link rel="stylesheet".*\n)+/m, '\n');
   assert.ok(files.length > library().length, `${files.length} files`);
   assert.deepEqual(files.filter((file) => read(folder, file) !== read(dist, file)), []);
 });

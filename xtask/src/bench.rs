@@ -1,4 +1,4 @@
-//! `bench` and `screenshots`: measure a fresh build and take pictures of it.
+//! `bench`, `screenshots` and `pictures`: measure a fresh build and take pictures of it.
 
 use crate::Stop;
 use crate::arguments::Arguments;
@@ -37,12 +37,24 @@ pub fn screenshots(mut arguments: Arguments) -> Result<(), Stop> {
     Ok(run::run(node.args(names).env("INTERLEAVE_BROWSER", browser))?)
 }
 
+/// Draws the pictures of the manual again: the runs, the crates and the screenshots.
+pub fn pictures(mut arguments: Arguments) -> Result<(), Stop> {
+    let no_build = arguments.flag("--no-build");
+    arguments.finish()?;
+    let browser = browser_and_page(no_build)?;
+    run::run(node("tests/browser/pictures.mjs").env("INTERLEAVE_BROWSER", browser))?;
+    run::run(&mut node("xtask/crates.mjs"))?;
+    let mut cargo = Command::new("cargo");
+    cargo.args(["test", "--locked", "--workspace", "--test=native", "manual::commands"]);
+    Ok(run::run(cargo.env("UPDATE_EXPECT", "1").current_dir(run::project_root()))?)
+}
+
 /// Finds the browser first, and then builds the page in `dist/`.
 fn browser_and_page(no_build: bool) -> Result<PathBuf, Failure> {
     let browser = setup::browser()?;
     let tools = PageTools::provide()?;
     if !no_build {
-        page::build_dist(&tools, true, None)?;
+        page::build_dist(&tools, true, &page::Addresses::default())?;
     }
     Ok(browser)
 }

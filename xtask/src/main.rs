@@ -40,13 +40,13 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "build",
-        usage: "build [--dev] [--url URL]",
+        usage: "build [--dev] [--url URL] [--source URL]",
         summary: "set up what is missing, then leave the deployable page in dist/",
         run: page::build,
     },
     Command {
         name: "release",
-        usage: "release FOLDER [--url URL] [--update]",
+        usage: "release FOLDER [--url URL] [--source URL] [--update]",
         summary: "build the page and publish it in a folder, beside all earlier versions",
         run: release::release,
     },
@@ -67,6 +67,12 @@ const COMMANDS: &[Command] = &[
         usage: "screenshots [NAME…] [--no-build]",
         summary: "set up what is missing, then make the pictures of target/screenshots/",
         run: bench::screenshots,
+    },
+    Command {
+        name: "pictures",
+        usage: "pictures [--no-build]",
+        summary: "set up what is missing, then draw the pictures of the manual again",
+        run: bench::pictures,
     },
     Command {
         name: "mutants",

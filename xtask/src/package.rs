@@ -4,7 +4,7 @@ use std::process::Command;
 
 use crate::Stop;
 use crate::arguments::{self, Arguments};
-use crate::page::build_dist;
+use crate::page::{Addresses, build_dist};
 use crate::run::{self, Failure};
 use crate::setup::{self, PageTools};
 
@@ -23,7 +23,7 @@ pub fn package(mut arguments: Arguments) -> Result<(), Stop> {
     // The program embeds the interpreter of JavaScript only if npm has installed it.
     setup::npm_packages()?;
     if wants("site") {
-        build_dist(&PageTools::provide()?, true, None)?;
+        build_dist(&PageTools::provide()?, true, &Addresses::default())?;
         in_project("node", &["xtask/package.mjs", "site", "dist", FOLDER])?;
     }
     if wants("program") {

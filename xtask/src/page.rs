@@ -10,20 +10,44 @@ use std::process::Command;
 
 const PORT: u16 = 8080;
 
+/// The web addresses that a build may know.
+#[derive(Default)]
+pub struct Addresses {
+    /// Where the site will be published. Pictures for link previews need it.
+    url: Option<String>,
+    /// Where the project's files can be read. The site links to them.
+    source: Option<String>,
+}
+
+impl Addresses {
+    pub fn read(arguments: &mut Arguments) -> Result<Addresses, Stop> {
+        let source = arguments.value("--source")?;
+        if let Some(source) = &source
+            && !["https://", "http://"].iter().any(|scheme| source.starts_with(scheme))
+        {
+            let example = "https://github.com/OWNER/REPO/tree/main";
+            return Err(Stop::Usage(format!("--source needs an address like {example}")));
+        }
+        Ok(Addresses { url: arguments.value("--url")?, source })
+    }
+}
+
 pub fn build(mut arguments: Arguments) -> Result<(), Stop> {
     let dev = arguments.flag("--dev");
-    let url = arguments.value("--url")?;
+    let addresses = Addresses::read(&mut arguments)?;
     arguments.finish()?;
-    build_dist(&PageTools::provide_while(!dev, || {})?, !dev, url.as_deref())?;
+    build_dist(&PageTools::provide_while(!dev, || {})?, !dev, &addresses)?;
     Ok(())
 }
 
-/// Builds the page into `dist/` and prints its size. Pictures for link previews need the address at
-/// which the page will be published.
-pub fn build_dist(tools: &PageTools, release: bool, url: Option<&str>) -> Result<(), Failure> {
+/// Builds the page into `dist/` and prints its size.
+pub fn build_dist(tools: &PageTools, release: bool, addresses: &Addresses) -> Result<(), Failure> {
     let mut trunk = tools.trunk("build");
-    if let Some(url) = url {
+    if let Some(url) = &addresses.url {
         trunk.env("INTERLEAVE_URL", url);
+    }
+    if let Some(source) = &addresses.source {
+        trunk.env("INTERLEAVE_SOURCE", source);
     }
     if release {
         trunk.arg("--release");

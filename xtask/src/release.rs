@@ -6,12 +6,12 @@ use std::path::Path;
 
 use crate::Stop;
 use crate::arguments::Arguments;
-use crate::page::build_dist;
+use crate::page::{Addresses, build_dist};
 use crate::run::{self, Failure};
 use crate::setup::PageTools;
 
 pub fn release(mut arguments: Arguments) -> Result<(), Stop> {
-    let url = arguments.value("--url")?;
+    let addresses = Addresses::read(&mut arguments)?;
     let update = arguments.flag("--update");
     let names = arguments.names();
     let [folder] = names.as_slice() else {
@@ -26,7 +26,7 @@ pub fn release(mut arguments: Arguments) -> Result<(), Stop> {
         checked => checked.is_ok(),
     };
 
-    build_dist(&PageTools::provide()?, true, url.as_deref())?;
+    build_dist(&PageTools::provide()?, true, &addresses)?;
     let dist = root.join("dist");
     if is_new {
         publish(&dist, folder, &version)?;

@@ -1,9 +1,12 @@
-// The search field of the home page. xtask/search.mjs bundles this as `search.js`.
+// The search field in the header of the site. xtask/bundles.mjs bundles this as `search.js`.
 
 import { createSearch } from './rank.js';
 
 /** The maximum number of results that are shown. */
 const SHOWN = 8;
+
+/** The root of the site, where this script is. */
+const ROOT = new URL('./', /** @type {HTMLScriptElement} */ (document.currentScript).src).href;
 
 const form = /** @type {HTMLFormElement} */ (document.querySelector('.site-search'));
 const field = /** @type {HTMLInputElement} */ (form.querySelector('input'));
@@ -16,7 +19,7 @@ let loading;
 
 /** Returns the search, or undefined if its index did not arrive. Then the next call tries again. */
 function load() {
-  loading ??= fetch('search.json')
+  loading ??= fetch(`${ROOT}search.json`)
     .then((response) => response.json())
     .then(createSearch, () => (loading = undefined));
   return loading;
@@ -34,8 +37,8 @@ function element(tag, ...children) {
 
 /** @param {import('./rank.js').Item} item */
 function row({ kind, title, about, url }) {
-  const link = Object.assign(element('a', title), { href: url });
-  return element('li', link, element('small', kind), element('p', about));
+  const link = Object.assign(element('a', title), { href: ROOT + url });
+  return element('li', link, element('small', kind === 'Section' ? 'Manual' : kind), element('p', about));
 }
 
 async function show() {
@@ -68,6 +71,8 @@ function onKey(event) {
 
 field.addEventListener('input', show);
 field.addEventListener('click', show);
+field.addEventListener('focus', load);
+form.addEventListener('submit', (event) => event.preventDefault());
 form.addEventListener('keydown', onKey);
 for (const type of ['pointerdown', 'focusin']) {
   document.addEventListener(type, ({ target }) => {
@@ -75,4 +80,4 @@ for (const type of ['pointerdown', 'focusin']) {
   });
 }
 // The reader may have typed while this script was on its way.
-show();
+if (field.value || document.activeElement === field) show();

@@ -1,4 +1,4 @@
-//! The index for the search field of the home page.
+//! The index for the search field of the site.
 //!
 //! `rank.js` ranks its items in the browser, and `field.js` shows them.
 
@@ -35,7 +35,7 @@ pub fn index(lessons: &[FullLesson], pages: &[Page]) -> Result<String, String> {
         title: entry.info.title.to_string(),
         about: entry.info.summary.to_string(),
         url: system_address(entry),
-        words: format!("{}, {}", entry.info.title, entry.family.title()),
+        words: format!("{}, {}, {}", entry.info.title, entry.info.id, entry.family.title()),
         text: String::new(),
     }));
     for entry in library::all() {
@@ -58,14 +58,7 @@ pub fn index(lessons: &[FullLesson], pages: &[Page]) -> Result<String, String> {
         words: [&[entry.name], entry.forms].concat().join(", "),
         text: String::new(),
     }));
-    items.extend(manual::parts().map(|part| Item {
-        kind: "Manual",
-        title: part.title(),
-        about: part.about.to_string(),
-        url: part.address(),
-        words: part.words.to_string(),
-        text: part.headings().collect::<Vec<_>>().join(". "),
-    }));
+    items.extend(manual::parts()?.iter().flat_map(of_manual));
     for (number, line) in (1..).zip(PRODUCTS.lines()) {
         if !line.is_empty() && !line.starts_with('#') {
             let item = of_product(line, pages);
@@ -89,6 +82,30 @@ fn of_lesson(lesson: &FullLesson) -> Item {
         words: format!("{}, {}, {}", lesson.title, lesson.topic, lesson.search.join(", ")),
         text: without_tags(&text.collect::<Vec<_>>().join(" ")),
     }
+}
+
+/// Returns an item for a page of the manual, and one for each of its sections.
+fn of_manual(part: &manual::Part) -> impl Iterator<Item = Item> {
+    part.sections().into_iter().map(|section| {
+        if section.anchor.is_empty() {
+            return Item {
+                kind: "Manual",
+                title: part.title().to_string(),
+                about: part.about.to_string(),
+                url: part.address(),
+                words: part.search_words().to_string(),
+                text: section.text,
+            };
+        }
+        Item {
+            kind: "Section",
+            title: section.title,
+            about: part.title().to_string(),
+            url: format!("{}#{}", part.address(), section.anchor),
+            words: String::new(),
+            text: section.text,
+        }
+    })
 }
 
 fn of_product(line: &str, pages: &[Page]) -> Result<Item, String> {

@@ -18,7 +18,7 @@ import { stemmer } from 'stemmer';
  */
 
 const FIELD_WEIGHTS = { title: 2, words: 3, about: 1, text: 0.6 };
-const KIND_WEIGHTS = { Lesson: 2, Product: 1.2, System: 1, Definition: 0.7, Scenario: 0.7, Manual: 0.7, Challenge: 0.6 };
+const KIND_WEIGHTS = { Lesson: 2, Product: 1.2, System: 1, Definition: 0.7, Scenario: 0.7, Manual: 0.7, Section: 0.5, Challenge: 0.6 };
 /** The weight of a lesson that names the whole search among its search words, letter for letter. */
 const NAMED_WEIGHT = 3;
 const FIELDS = /** @type {(keyof typeof FIELD_WEIGHTS)[]} */ (Object.keys(FIELD_WEIGHTS));
@@ -98,6 +98,23 @@ function createSpelling(texts) {
 }
 
 /**
+ * Returns true if a search is the title or the id of a system. Then that system comes first.
+ * @param {string} phrase
+ * @param {Item} item
+ */
+function isNameOfSystem(phrase, { kind, title, url }) {
+  return kind === 'System' && [title, url.split('/')[1]].some((name) => wordsOf(name).join(' ') === phrase);
+}
+
+/**
+ * Returns the address of an item, without the heading if it is a section of the manual.
+ * @param {Item} item
+ */
+function pageOf({ kind, url }) {
+  return kind === 'Section' ? url.split('#')[0] : url;
+}
+
+/**
  * Returns a function that finds the items for a search: the best first, and each page once.
  * @param {Item[]} items
  * @returns {(typed: string) => Item[]}
@@ -122,6 +139,9 @@ export function createSearch(items) {
     const phrase = words.join(' ');
     const boostDocument = (/** @type {number} */ id) => (named[id].has(phrase) ? NAMED_WEIGHT : KIND_WEIGHTS[items[id].kind]);
     const found = index.search(termsOf(words).join(' '), { boostDocument }).map(({ id }) => items[id]);
-    return found.filter((item, at) => found.findIndex(({ url }) => url === item.url) === at);
+    const systems = found.filter((item) => isNameOfSystem(phrase, item));
+    const ranked = [...systems, ...found];
+    const pages = ranked.map(pageOf);
+    return ranked.filter((_, at) => pages.indexOf(pages[at]) === at);
   };
 }

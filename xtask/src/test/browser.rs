@@ -62,7 +62,9 @@ impl Tests {
     /// Returns true if the page was built.
     pub fn build_page(&self, tools: &PageTools, suite: &mut Suite) -> bool {
         if self.is_release {
-            return suite.step("release page", || page::build_dist(tools, true, None));
+            return suite.step("release page", || {
+                page::build_dist(tools, true, &page::Addresses::default())
+            });
         }
         let mut trunk = tools.trunk("build");
         trunk.args(["--dist", DEVELOPMENT_PAGE]).env("CARGO_INCREMENTAL", "0");
