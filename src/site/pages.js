@@ -14,8 +14,9 @@ async function startFigures() {
   const { embed } = await import(new URL('embed.js?manual', import.meta.url).href);
   for (const link of links) {
     const place = link.insertAdjacentElement('afterend', document.createElement('span'));
-    const plays = link.closest('.playing') !== null;
-    embed(place, link.href, plays ? { autoplay: 1 } : {}).ready.then(() => link.remove());
+    // The style sheet sets the height, so the text below a figure never moves.
+    const parameters = { autosize: 0, autoplay: link.closest('.playing') ? 1 : 0 };
+    embed(place, link.href, parameters).ready.then(() => link.remove());
   }
 }
 

@@ -37,14 +37,12 @@ pub fn page(entry: &'static LibraryEntry) -> Result<Page, String> {
     let scenario = entry.full_scenario().map_err(|error| format!("{}: {error}", entry.id))?;
     let info = scenario.entry.info;
     let says = || scenario.says.iter().map(|say| say.text.as_str());
-    let run = run_address("../../", entry);
     let system = format!("../../{}", system_address(scenario.entry));
     let main = html! {
         main.prose {
             p.crumbs { a href=(system) { (info.title) } }
             h1 { (scenario.title) }
             (figure(entry))
-            p { a.start href=(run) { "Run it" } }
             ol.captions { @for say in says() { li { (explained(say, scenario.entry.family)) } } }
             h2 { (info.title) }
             p { (info.summary) " " cite { (info.reference) } }

@@ -34,10 +34,7 @@ pub fn page(entry: &Entry, lessons: &[FullLesson]) -> Result<Page, String> {
             }
             h1 { (info.title) }
             p { (info.summary) }
-            @if let Some(first) = first {
-                div.playing { (scenario::figure(first)) }
-                p { a.start href=(scenario::run_address("../../", first)) { "Open it in the laboratory" } }
-            }
+            @if let Some(first) = first { div.playing { (scenario::figure(first)) } }
             @if !lessons.is_empty() {
                 h2 { "Lessons" }
                 ul.linked {

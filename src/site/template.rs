@@ -123,3 +123,21 @@ fn document(page: &Page, head: &str, styles: &str, source: Option<&str>) -> Stri
          <link rel=\"icon\" href=\"data:,\">\n{head}\n{THEME}\n{styles}\n</head>\n<body>\n{body}\n</body>\n</html>\n"
     )
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::site::manual;
+
+    #[test]
+    fn a_page_links_to_its_source_only_if_the_build_knows_the_address() {
+        let filled = |meta: &str| {
+            let template = Template::read(&[HEAD, BEFORE, AFTER, meta].concat(), |_| Ok("".into()));
+            template.unwrap().fill(&manual::pages(None).unwrap()[0], None)
+        };
+        let known = filled("<meta name=\"source\" content=\"https://example.org/main\">");
+        assert!(known.contains("href=\"https://example.org/main\""), "{known}");
+        assert!(known.contains("href=\"https://example.org/main/docs/README.md\""), "{known}");
+        assert!(!filled("").contains("Source code"));
+    }
+}

@@ -4,7 +4,7 @@
 //   cargo xtask bench                      builds everything, then this, and rewrites docs/reference/benchmarks.md
 //   node tests/browser/bench.mjs FILE      the same without building; FILE is what
 //                                          `interleave bench --json` printed
-//   … --write                              rewrites docs/reference/benchmarks.md
+//   … --write                              rewrites the tables of docs/reference/benchmarks.md
 //   … --only sizes,load,embeds,frames,gossip,diagram,idle,rates,seek,memory,search,orders,hostile,stop,hours,thousand,designs,code,maelstrom,grading
 
 import { execFileSync } from 'node:child_process';
@@ -923,14 +923,19 @@ function table(group) {
   return ['| what | measured | budget | |', '|---|---|---|---|', ...lines].join('\n');
 }
 
-function page(version) {
-  const template = readFileSync(join(project, 'benches/benchmarks.md'), 'utf8');
-  const machine = `${availableParallelism()} cores shared with other work, no GPU; ` +
-    `Chromium ${version}, headless; Node.js ${process.versions.node}`;
-  return template
-    .replace('{date}', new Date().toISOString().slice(0, 10))
-    .replace('{machine}', machine)
-    .replaceAll(/\{table: ([^}]+)\}/g, (_, group) => table(group));
+/** Writes the tables of the groups that were measured into the manual. */
+function writeTables(version) {
+  const path = join(project, 'docs/reference/benchmarks.md');
+  const regions = Object.fromEntries(rows.map(({ group }) => [group, table(group)]));
+  regions.Machine = `Machine: ${availableParallelism()} cores shared with other work, no GPU; ` +
+    `Chromium ${version}, headless; Node.js ${process.versions.node}.`;
+  let page = readFileSync(path, 'utf8');
+  for (const [name, text] of Object.entries(regions)) {
+    const region = new RegExp(`(?<=<!-- generated: ${name} -->\\n)[^]*?(?=<!-- /generated -->)`);
+    if (!region.test(page)) throw new Error(`${path} has no region for ${name}`);
+    page = page.replace(region, () => `${text}\n`);
+  }
+  writeFileSync(path, page);
 }
 
 const parts = { sizes, load, embeds, frames, gossip, diagram, idle, rates, seek, memory, search, orders, hostile, stop, hours, thousand, designs, code, maelstrom, grading };
@@ -939,7 +944,7 @@ const browser = await launch(['--enable-precise-memory-info']);
 const server = await serve();
 try {
   for (const name of chosen) await parts[name](browser, server);
-  if (options.write) writeFileSync(join(project, 'docs/reference/benchmarks.md'), page(browser.version()));
+  if (options.write) writeTables(browser.version());
   const missed = rows.filter(({ kept }) => kept === false).length;
   console.log(missed ? `${missed} budgets are missed` : 'every budget is kept');
 } finally {

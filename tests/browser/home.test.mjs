@@ -76,7 +76,7 @@ journey('the home page links to the laboratory', async ({ page, server }) => {
 
 test('every scenario, system and lesson has a page that needs no program', { javaScriptEnabled: false },
   async ({ page, server, expectProblem }) => {
-    // The laboratory's page is where "Run it" leads. Without scripts the browser refuses to load them.
+    // The laboratory's page is where a figure's picture leads. Without scripts the browser refuses to load them.
     expectProblem(/interleave\.js: csp/);
     const pages = (kind) => readdirSync(join(dist, kind));
     assert.equal(pages('scenarios').length, library().length);
@@ -86,5 +86,5 @@ test('every scenario, system and lesson has a page that needs no program', { jav
     for (const answer of await page.getByText('Show the answer').all()) await answer.click();
     await page.getByText('Five servers tolerate only two failures').first().waitFor();
     await page.goto(`${server.root}scenarios/raft-figure-8/`);
-    await page.getByRole('link', { name: 'Run it' }).waitFor();
+    assert.match(await page.getByRole('link', { name: /Figure 8/ }).getAttribute('href'), /#\/g\/raft-figure-8$/);
   });

@@ -59,6 +59,17 @@ test('the usual name of a topic finds its lesson', () => {
   assert.deepEqual(misses(list.map(([typed, id]) => ({ typed, pages: [`lessons/${id}/`] }))), []);
 });
 
+test('the title or the id of a system finds that system first', () => {
+  assert.equal(firstThree('Raft')[0], 'systems/raft/');
+  for (const { title, url } of items.filter(({ kind }) => kind === 'System')) {
+    for (const typed of [title, url.split('/')[1]]) assert.equal(firstThree(typed)[0], url, typed);
+  }
+});
+
+test('a word of the manual finds its section', () => {
+  assert.ok(firstThree('exit codes').includes('docs/command-line/#exit-codes'), `${firstThree('exit codes')}`);
+});
+
 test('what a lecturer looks for finds the manual', () => {
   for (const [typed, name] of [['Moodle', 'lecturers'], ['embed', 'embedding'], ['SCORM', 'lecturers'], ['grading', 'homework'], ['Quarto', 'embedding']]) {
     assert.ok(firstThree(typed).includes(`docs/${name}/`), `${typed}: ${firstThree(typed)}`);

@@ -9,7 +9,7 @@ mod redirects;
 
 use std::collections::BTreeMap;
 
-use maud::{Markup, html};
+use maud::{Markup, PreEscaped, html};
 
 use super::layout::{self, Group};
 use super::pages::Page;
@@ -96,6 +96,8 @@ pub fn pages(source: Option<&str>) -> Result<Vec<Page>, String> {
 fn index(source: Option<&str>) -> Result<Page, String> {
     let (file, text) = file(INDEX)?;
     let body = markdown::render(text, &links::Base { file, root: "../", source })?;
+    // A description stands below its link here.
+    let body = PreEscaped(body.0.replace("</a>: ", "</a> "));
     Ok(Page {
         path: PATH.to_string(),
         title: "The manual · Interleave".to_string(),
