@@ -21,7 +21,7 @@ use interleave::player::source::open_text;
 
 /// The example of the manual.
 fn example() -> String {
-    let manual = include_str!("../../docs/guides/lessons.md");
+    let manual = include_str!("../../docs/reference/lesson-format.md");
     let section = manual.split_once("## Design challenges").expect("the section").1;
     let body = section.split("````").nth(1).and_then(|it| it.strip_prefix("markdown"));
     body.expect("an example").trim_start().to_string()

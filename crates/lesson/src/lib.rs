@@ -3,7 +3,7 @@
 //! A lesson is a Markdown file of the folder `lessons`. [`read`] makes a [`FullLesson`] of it when the
 //! site is built; the page gets that value as JSON, and loads the parser only for [`own`] lessons. What the reader
 //! predicts and does is judged by the engine, through the same conditions as `expect` lines of a
-//! scenario ([`judge`]). `docs/guides/lessons.md` describes the format.
+//! scenario ([`judge`]). `docs/reference/lesson-format.md` describes the format.
 
 pub mod attempt;
 #[doc(hidden)]

@@ -12,7 +12,7 @@ use interleave::lesson::{FullLesson, own};
 /// The lesson of the manual.
 fn example() -> &'static str {
     let manual = include_str!("../../../docs/guides/code-tasks.md");
-    manual.split("````").nth(1).and_then(|it| it.strip_prefix("markdown\n")).expect("an example")
+    manual.split("````").nth(1).and_then(|it| it.split_once('\n')).expect("an example").1
 }
 
 fn read(text: &str) -> FullLesson {

@@ -1,6 +1,6 @@
 //! A lecturer's own course: chapters with lessons of the site and lessons of its own, in one text.
 //!
-//! `docs/guides/courses.md` describes the format.
+//! `docs/reference/lesson-format.md` describes the format.
 
 #[doc(hidden)]
 pub mod edition;
