@@ -1,4 +1,11 @@
 //! Looks at the drawing of a step on every screen, and reports where it lacks what the step names.
+//!
+//! The author gets advice if
+//!
+//! - a shown or marked thing is not drawn, is smaller than 12 px, or is cut off or covered;
+//! - marked words contain a number that their thing does not show;
+//! - the `why` of a prediction marks nothing that is new after the answer;
+//! - a `why` contains a number that is not on the stage, in an earlier text or in the scenario.
 
 use super::beat::Phase;
 use super::moment::Moment;

@@ -1,4 +1,7 @@
 //! Reviews how a step with beats is told: one sentence, one movement, one emphasis.
+//!
+//! The author also gets advice if a text names a message type that is not drawn, if a node moves
+//! between two beats, or if the nodes of a `tap` line are too close together for a finger.
 
 use super::beat::Phase;
 use super::direction::Direction;

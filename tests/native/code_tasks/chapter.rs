@@ -2,6 +2,9 @@
 //!
 //! `tests/data/code/tasks` has a file for each lesson, with a paragraph for each mistake. Its first line
 //! is `step | mistake | violated property`. Pairs of lines `- old` and `+ new` then edit the solution.
+//!
+//! One apparent mistake passes: a counter in which a late total replaces a newer one. A read may be
+//! stale until `settle` has passed, and the next total repairs the value.
 
 use std::fs;
 

@@ -1,4 +1,8 @@
 //! Tells from the paths in an archive which files are from the same student.
+//!
+//! A folder that contains the whole archive is not a student. An empty folder is a student without
+//! a hand-in. A folder that no platform has named may belong to a tutor's group, so if two of its
+//! files contain links, each file gets its own row. The same holds for file names in Canvas's form.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound::{Excluded, Unbounded};
