@@ -10,6 +10,16 @@
 //! ten times as long. One design may miss its rate, by no more than the margin of its answer.
 //!
 //! The runs are judged here, and share no code with the questions.
+//!
+//! Four random designs miss this aim, because chance decides over a wide range of their rates. The
+//! first three stay within their margins, and the last counts as wrong.
+//!
+//! | design | why | answer | seeds that keep it | and 1.2 times it |
+//! |---|---|---|--:|--:|
+//! | `random-19` | rare, long work blocks its workers | 50/s, margin 74 % | 3 | 3 |
+//! | `random-25` | its consumers collapse at a random time | 790/s, margin 5 % | 3 | 1 |
+//! | `random-27` | its errors stay near the bound | 2/s, margin 200 % | 3 | 2 |
+//! | `random-29` | one slow message stalls its only consumer | 7/s, margin 58 % | 2 | 1 |
 
 use std::io::Write;
 use std::process::{Command, ExitCode, Stdio};

@@ -1,6 +1,6 @@
 //! Writes the metrics of a run with load: a summary in words, and a row for each second as CSV or JSON.
 //!
-//! `docs/concepts/load.md` has every column and field. They are only ever added.
+//! `docs/reference/load-reference.md` has every column and field. They are only ever added.
 
 use super::csv;
 use super::json_lines::Object;

@@ -1,4 +1,14 @@
 //! What follows a fault: an outage, and the state in which the system stays.
+//!
+//! Two periods decide the verdict, and neither depends on the text's `until`:
+//! - The 30 s after the fault, or after the script's last change, must keep the goals about the
+//!   whole run. A slow failover lengthens this period, and a run with very many events shortens it.
+//! - The lasting state must keep every goal. It begins halfway through the first period, or later
+//!   if the design needs longer to react. If a cache stands in for a lost part, the lasting state
+//!   begins after the cache's time to live.
+//!
+//! The lasting state outlasts the delays of the design. It is extended further while its verdict is
+//! uncertain: it has few requests, a node is saturated, or a value is close to its bound.
 
 use serde::{Deserialize, Serialize};
 

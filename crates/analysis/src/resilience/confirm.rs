@@ -3,6 +3,11 @@
 //! The first seed searches both ways from the estimate. Each further seed starts at the rate that has
 //! held so far, and can only lower it. The answer keeps some distance from the last such rate, because
 //! the next seed may be worse than all of these.
+//!
+//! The second seed also gets a burst, from which the system must recover. To measure the margin,
+//! the other seeds then try higher rates until each has broken a goal. A last run doubles the rate
+//! for a moment, to find a system that stays overloaded. A text that runs as written gets no
+//! bursts.
 
 use super::cause::Usage;
 use super::limit::{Limit, Measured};

@@ -1,4 +1,10 @@
 //! The first estimate of the breaking point, from short runs with the text's own seed.
+//!
+//! The search assumes that a higher rate is never easier to sustain, and ends a run as soon as a
+//! goal is out of reach. There is one exception: the text's own rate is tried even if a lower rate
+//! has broken a goal, because a cache with a time to live hits more often under more load.
+//!
+//! If a goal breaks at a low rate while no node of a design is busy, the goals hold at no rate.
 
 use super::cause::Usage;
 use super::limit::{Limit, Tried};

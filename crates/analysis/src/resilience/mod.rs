@@ -2,7 +2,7 @@
 //!
 //! A [`Study`] rewrites the text for each run that a question needs, so the parser checks that run, and
 //! the user can open it. Runs happen in turns and report their `Progress`: the caller decides where,
-//! and may drop them. `docs/guides/design-answers.md` is the manual.
+//! and may drop them. `docs/concepts/capacity.md` explains the method to users.
 
 mod aftermath;
 mod backlog;

@@ -1,4 +1,10 @@
 //! Tries each single fault, and gives it a verdict.
+//!
+//! A fault that is survived narrowly is repeated with further seeds. So is a fault of a primary
+//! that keeps a goal which the design does not guarantee.
+//!
+//! If a goal about the load breaks without any fault, no fault is tried. If only a property breaks
+//! without a fault, the faults are judged by the other goals.
 
 use serde::{Deserialize, Serialize};
 

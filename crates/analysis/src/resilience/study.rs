@@ -1,4 +1,9 @@
 //! From the user's text to the texts of the runs that answer a question.
+//!
+//! Every run leaves out the captions, and the `expect` lines that are no goals. Unless the request
+//! is `as_written`, it also leaves out the faults and repairs after time 0. The search then
+//! replaces all `load` lines by one steady load, with a ramp that fills the caches. Single faults
+//! keep the `load` lines, except for a final `load off`. A text without a load gets one.
 
 use serde::{Deserialize, Serialize};
 

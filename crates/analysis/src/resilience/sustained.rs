@@ -1,4 +1,9 @@
 //! A run that shows whether a system can go on at a rate.
+//!
+//! The run lasts ten minutes, or until it has used the usual number of events. It may use more
+//! events to last twice as long as the slowest delay of its design: a time to live, the rounds of
+//! autoscaling, or the time in which a small overload fills a queue. The answer names each delay
+//! that does not fit.
 
 use super::goal::{any_broken, last_named};
 use super::limit::Tried;

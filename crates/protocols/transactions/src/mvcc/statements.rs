@@ -3,6 +3,16 @@
 //! A statement is executed as a whole. If it has to wait, it changes no row and starts again later;
 //! it keeps only the locks that it has taken and its snapshot. So no code here has to know how far
 //! a statement has come.
+//!
+//! These cases follow PostgreSQL:
+//! - An update at read committed skips a row that was deleted and inserted again while it waited.
+//! - An update or delete of several rows locks them in the order of their versions, as a scan of
+//!   the table does.
+//! - In a deadlock, the transaction that was the last to wait fails, unless `victim` is set.
+//!
+//! If two statements wake up together and need the same row, PostgreSQL's answer depends on its
+//! scheduler. Here, a statement that fails or skips the row goes first. The others follow in the
+//! order in which they reached the row.
 
 use std::rc::Rc;
 

@@ -1,4 +1,8 @@
 //! Repeats the part of a run that one request lives through.
+//!
+//! A run records nothing for traces. Instead, a copy of the run goes back to before the arrival and
+//! plays on, so tracing changes neither the run nor its digest. A call that the network duplicates
+//! has one row, with the calls of both copies below it.
 
 use super::rows::Rows;
 use super::trace::RequestTrace;
