@@ -1,4 +1,4 @@
-// Types of embed.js. docs/guides/embedding.md describes the parameters and the messages.
+// Types of embed.js. docs/reference/embed-reference.md describes the parameters and the messages.
 
 /** Parameters of a frame, such as `{ theme: 'dark', try: 'crash leader' }`. */
 export type Parameters = Record<string, string | number>;

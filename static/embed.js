@@ -4,8 +4,8 @@
 //
 // makes a figure of every code block marked `interleave`, and of every picture that links to a
 // scenario. Parameters of frames can follow the address of the script: `embed.js?theme=dark`; with
-// `embed.js?manual` nothing happens until the page calls `render`. docs/guides/embedding.md describes both
-// the parameters and the messages; embed.d.ts has the types.
+// `embed.js?manual` nothing happens until the page calls `render`.
+// docs/reference/embed-reference.md describes the parameters and messages; embed.d.ts has the types.
 
 // A bundler moves this script away from the site. Then the page says where the site is:
 // `<meta name="interleave-site" content="/lab/">`. A renderer on a server has no document.

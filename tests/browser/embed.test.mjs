@@ -449,12 +449,13 @@ test('the documentation has the keys of the help', async ({ open, app, page }) =
   const cell = (text) => text.replaceAll('|', '\\|');
   const lines = rows.map(([keys, what]) => `| ${cell(keys)} | ${cell(what)} |`);
   const table = ['| key | does |', '|---|---|', ...lines].join('\n');
-  const path = join(project, 'docs/guides/embedding.md');
+  const path = join(project, 'docs/reference/embed-reference.md');
   const docs = readFileSync(path, 'utf8');
-  const wanted = docs.replace(/(<!-- keys:[^\n]*-->\n)[\s\S]*?(<!-- \/keys -->)/, (_, begin, end) =>
-    `${begin}${table}\n${end}`);
+  const region = /(<!-- generated: keys -->\n)[\s\S]*?(<!-- \/generated -->)/;
+  assert.match(docs, region);
+  const wanted = docs.replace(region, (_, begin, end) => `${begin}${table}\n${end}`);
   if (process.env.UPDATE_EXPECT) writeFileSync(path, wanted);
-  const stale = 'UPDATE_EXPECT=1 writes the table of docs/guides/embedding.md anew';
+  const stale = 'UPDATE_EXPECT=1 writes the table of docs/reference/embed-reference.md anew';
   assert.ok(docs === wanted || process.env.UPDATE_EXPECT, `${stale}; it should be\n${table}`);
 });
 

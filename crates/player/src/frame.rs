@@ -1,7 +1,7 @@
 //! The markup of a frame, as authors paste it into their own pages.
 //!
-//! Every frame that the page hands out is written here. `docs/guides/embedding.md` gives the reason for
-//! each attribute.
+//! Every frame that the page hands out is written here. `docs/reference/embed-reference.md`
+//! gives the reasons for its attributes.
 
 /// The height that a lesson or a course needs, in CSS pixels.
 pub const LESSON_HEIGHT: u32 = 720;

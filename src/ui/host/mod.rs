@@ -1,4 +1,5 @@
-//! The `postMessage` interface for embedding pages, version 1. `docs/guides/embedding.md` describes it.
+//! The `postMessage` interface for embedding pages, version 1.
+//! `docs/reference/embed-reference.md` describes it.
 //!
 //! Only messages from the embedding page are accepted. Each field is checked, and its length
 //! limited, before anything is copied. Answers are sent only to the origin of the embedding page;
