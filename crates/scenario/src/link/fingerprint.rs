@@ -3,6 +3,10 @@
 //! It covers what a reader sees happen, and neither the layout of an engine's state nor the wording
 //! of its texts. So it stays the same in a new revision that does not affect this run.
 //!
+//! Of each event it covers the time, the node, the kind, the protocol's timestamps and the violated
+//! properties. Of each message it covers the kind, the receiver, and the arrival or loss. At its
+//! end it adds the clients' calls and answers, and each server's role and term or ballot.
+//!
 //! Published links hold fingerprints: one that covers other things needs another parameter.
 
 use std::fmt;

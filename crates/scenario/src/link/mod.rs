@@ -18,6 +18,8 @@
 //! | 1 to 5 | the revision of the protocol that the link was made with (LEB128) |
 //! | rest | the text, as raw deflate that may refer back into [`DICTIONARY`] |
 //!
+//! For two runs side by side, the revision is that of the first plus 2¹⁶ times that of the second.
+//!
 //! The length distinguishes a truncated link from a corrupted one. Published links must stay
 //! readable: a change of this format needs a new version next to this one.
 

@@ -3,6 +3,9 @@
 //! The simulated network can lose a packet, and a connection does not survive that. Silence cannot
 //! tell a loss from a slow peer, so a node that misses an answer sends a probe. The peer takes its
 //! packets in order: if it answers the probe but not the request before it, a packet was lost.
+//!
+//! `serve` and `slow` also apply to pings and probes. A slow node keeps up if it has time for these
+//! too, and handles each packet in less than 5 s and less than half of `keep_alive`.
 
 use super::inbox::Inbox;
 use super::info::Note;
