@@ -1,4 +1,5 @@
-//! What one node may use. A change here can change runs. `docs/reference/node-interface.md` lists the values.
+//! What one node may use. A change here can change runs.
+//! `docs/reference/limits.md` lists the values.
 //!
 //! The prelude limits pending timers, because only it knows them.
 

@@ -2,6 +2,16 @@
 //!
 //! A wrong answer comes long after what went wrong. If it lacks an update, the run is played once more
 //! to follow that update from node to node. This needs no knowledge of the protocol, only the trace.
+//!
+//! | failure | cause |
+//! |---|---|
+//! | a broken invariant, or an error in the code | that event |
+//! | an answer lacks an update | the event that stopped the update from spreading |
+//! | any other | the most significant effect of a fault |
+//!
+//! An update stops at a lost or late message, at the crash of a node that had it, or at an older
+//! message that arrives after it. A test that was not shrunk has many irrelevant faults, so there a
+//! failure of the third kind opens at the wrong answer.
 
 mod chain;
 mod faults;

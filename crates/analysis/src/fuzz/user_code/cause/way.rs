@@ -1,5 +1,8 @@
 //! Follows an update from the node that got its request: which messages carry it, which nodes hold it,
 //! and what happens to them.
+//!
+//! A message carries the update if its sender holds the update and its body contains the value and
+//! the key. If no message does, the messages that follow from the request count instead.
 
 use std::collections::{BTreeMap, BTreeSet};
 

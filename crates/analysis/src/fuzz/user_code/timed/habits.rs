@@ -1,4 +1,7 @@
 //! Learns what the code does when nothing fails.
+//!
+//! If only one node keeps sending while the cluster is idle, its message counts as a heartbeat.
+//! From then on, the adversary treats any sender of that message as a leader.
 
 use super::director::{Director, Habits, Sight};
 use super::moves::is_round;

@@ -4,6 +4,19 @@
 //! window of some milliseconds. This adversary waits for the window instead. It knows no protocol: it
 //! sees who sends to whom, the type and the flags of each message, and who writes to a disk.
 //!
+//! | what it does | bugs that this finds |
+//! |---|---|
+//! | cuts a node off as it answers | an answer without a majority; a read without write-back |
+//! | cuts off one leader after another | a commit of an older term's entry; an unrepaired log |
+//! | restarts the only node that two sides share | a vote or promise that is not on the disk |
+//! | holds a message or its copy for up to 8 s | a reply in the wrong term; a repeated update |
+//! | lets a partition last up to 40 s | retries that give up |
+//! | adds up to 40 updates | a window of recent updates that is too short |
+//! | sets clocks wrong | a lease that trusts the wall clock |
+//!
+//! Each run has one story and at most two twists. One run in five varies an earlier run in which a
+//! node did something new.
+//!
 //! | part | job |
 //! |---|---|
 //! | `recipe` | what varies from run to run, and the preference for runs that show something new |
