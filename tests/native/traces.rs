@@ -533,10 +533,10 @@ fn two_runs_side_by_side_are_two_executions() {
     }
 }
 
-/// Every line of JSON has the fields that `docs/guides/traces.md` has, and no others.
+/// Every line of JSON has the fields that `docs/reference/trace-formats.md` has, and no others.
 #[test]
 fn json_lines_have_the_fields_that_are_documented() {
-    let docs = include_str!("../../docs/guides/traces.md");
+    let docs = include_str!("../../docs/reference/trace-formats.md");
     let mut kinds = BTreeMap::new();
     for entry in CATALOG {
         for seed in 0..SEEDS {

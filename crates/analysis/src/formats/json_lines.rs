@@ -1,6 +1,6 @@
 //! Writes a run as JSON lines: one object for each event.
 //!
-//! `docs/guides/traces.md` has every field. Fields are only ever added.
+//! `docs/reference/trace-formats.md` has every field. Fields are only ever added.
 
 use super::walk::{Walk, Window};
 use interleave_model::types::{MessageName, NodeId, NodeNames};

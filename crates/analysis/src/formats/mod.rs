@@ -2,9 +2,9 @@
 //! GoVector) and client histories (Jepsen, Porcupine). Exports logs, JSON lines, Mermaid sequence
 //! diagrams, the metrics of a load, and pictures that contain a link to their run.
 //!
-//! `docs/guides/traces.md` describes the formats. In reading order: from a log's text to its events, by an
-//! expression; from its events to a trace that can be drawn, or to errors; the events of a run for
-//! export; the formats.
+//! `docs/reference/trace-formats.md` describes the formats. In reading order: from a log's text to
+//! its events, by an expression; from its events to a trace that can be drawn, or to errors; the
+//! events of a run for export; the formats.
 //!
 //! Logs and exports rest on vector time, which every run has, so protocols do nothing for them.
 //! Known formats of logs are read line by line. Any other expression is matched by a linear engine

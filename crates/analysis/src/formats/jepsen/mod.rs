@@ -1,8 +1,8 @@
 //! Client histories as Jepsen, Elle, elle-cli and Porcupine write them.
 //!
-//! `docs/guides/client-histories.md` describes the formats. In reading order: the syntax; the values; the
-//! formats of files; events, combined into calls; calls as transactions, as operations or as those
-//! of other workloads; the check.
+//! `docs/reference/history-formats.md` describes the formats. In reading order: the syntax; the
+//! values; the formats of files; events, combined into calls; calls as transactions, as operations
+//! or as those of other workloads; the check.
 
 mod syntax;
 
