@@ -1,4 +1,7 @@
 //! What a search leaves out, even if it runs until it finds no further state.
+//!
+//! The kernel notices a call of `Cx::clock`, and a call of `Cx::choose` with several outcomes. A
+//! timer of random length is no gap, because timers fire in any order.
 
 use std::sync::atomic::{AtomicU8, Ordering};
 

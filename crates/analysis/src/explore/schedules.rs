@@ -15,6 +15,9 @@
 //!
 //! A delivery or a timeout that changes no node and sends nothing is left out: everything that can
 //! follow it can also follow without it.
+//!
+//! Symmetric states do not count as one. Ballots are ordered by the numbers of their servers, and
+//! clients try the servers in turn, so renaming servers changes what can happen.
 
 use std::borrow::Cow;
 

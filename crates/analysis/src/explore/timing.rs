@@ -4,6 +4,8 @@
 //! on, a timer fires no earlier than it is due. A deadline without a timer, such as the age at
 //! which a key expires, is reached by a *late* message, which waits for the longest duration among
 //! the parameters.
+//!
+//! A late message counts against the bound on timeouts.
 
 use interleave_model::types::Time;
 use interleave_scenario::limits::{MANUAL_STEP, MAX_ACTIONS, MAX_TIME};

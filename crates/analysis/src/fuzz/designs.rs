@@ -1,4 +1,14 @@
 //! Random designs, drawn from the tables of their settings.
+//!
+//! A design has no parameters, so each seed draws parts, calls, and sometimes regions and kinds of
+//! request:
+//! - A quarter of the short seeds get one database with replicas, whose nodes fail in turn.
+//! - Seeds 2, 6, 10 … get up to 15 parts and their callees, with settings from their whole ranges.
+//! - Other short seeds and odd long seeds get up to 5 parts, with small counts and times.
+//! - Even long seeds and trials of progress get such small designs too, but without the settings
+//!   that fail requests on purpose, such as `errors` and `limit`.
+//!
+//! `read_your_writes` and `acknowledged_kept` are demanded only of designs that guarantee them.
 
 use super::generator::Generator;
 use super::settings::rounded;

@@ -1,5 +1,10 @@
 //! Runs a scenario and looks for a violation: of a property, of the promise to clients, or of
 //! recovery.
+//!
+//! A property that needs idempotency keys is not demanded if the clients have none. Recovery is not
+//! judged after damage that the protocol does not claim to repair, or while servers still work off
+//! their queues. No new request is demanded while a clock drifts. `expect recovered` makes none of
+//! these exceptions.
 
 use super::ending::{last_disturbance, longest_delay};
 use interleave_check as check;

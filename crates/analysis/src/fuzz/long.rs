@@ -1,5 +1,9 @@
 //! The pattern of long runs: a node leaves in the middle of a request, misses most of the work, and
 //! comes back with what it knew. It finds tables that forget too early.
+//!
+//! The node crashes, pauses, is cut off, or has its messages held back. It returns about 100
+//! requests before the end. In some runs, copies of the interrupted request arrive then as well.
+//! Clusters are small and timeouts are near their defaults, so that the requests get done.
 
 use super::generator::{Generator, names};
 use interleave_model::types::{NodeId, NodeNames, Time};

@@ -2,12 +2,27 @@
 //!
 //! A seed determines a scenario: a cluster, network conditions, clients with requests, and faults.
 //! A run that violates a property becomes an ordinary scenario text, which [`crate::fuzz::shrink`] makes
-//! smaller. `docs/concepts/fuzzing.md` describes the kinds of seeds.
+//! smaller. `docs/concepts/fuzzing.md` describes fuzzing for users.
 //!
 //! Independent faults seldom lead to the rare situations, so most seeds follow a pattern: servers
 //! take over from each other, messages arrive after their sender has moved on, or a node is away
 //! for a thousand requests. The output of the command line does not depend on its number of
 //! threads.
+//!
+//! # The kinds of short seeds
+//! - Odd seeds have 2 to 7 servers with the default timeouts. They get crashes, cuts, pauses and
+//!   clock errors, at random or in patterns that replace a leader again and again.
+//! - Seeds 0, 4, 8 … have the same clusters and up to 300 keys. Requests, replies and messages
+//!   between servers are lost, are late, or arrive a second time much later.
+//! - Seeds 2, 6, 10 … draw every parameter and the numbers of nodes from their whole ranges. They
+//!   get any of these faults, scaled to their timeouts. To stay cheap, they end after 4,000 events.
+//!
+//! A protocol with a node for the users also gets random load with bursts, and a protocol with
+//! service times gets slow servers. If its properties say how many lost disks they tolerate, a
+//! quarter of the seeds lose disks. An engine can add patterns of its own, such as a membership
+//! change during a partition, and can exclude the faults that break its assumptions.
+//!
+//! `tests/native/laws/fuzzing.rs` checks what the seeds cover.
 
 pub mod anomalies;
 pub mod bench;

@@ -1,4 +1,16 @@
 //! Says why a run does not get back to work, where that is how the real system behaves.
+//!
+//! A run has collapsed if its script has changed nothing for 5 s, a server or a link is saturated,
+//! and the same rate was served before. In addition, more than 2 % of the requests must fail, or
+//! requests must take three times as long.
+//!
+//! - In a *retry storm*, each request needs a quarter more attempts. The fix is to stop retrying.
+//!   While a server is down or slow, the advice keeps the retries that get past that server.
+//! - In an *overload*, all servers run and the attempts have not grown. The engine may name a
+//!   reason and a parameter that ends it, such as growing siblings and `conflicts` in
+//!   `quorum_store`.
+//!
+//! A stress trial of the fuzzer accepts a collapse only if the same run passes with the named fix.
 
 use crate::Scenario;
 use interleave_catalog::Entry;

@@ -1,4 +1,16 @@
 //! Plays both runs of a trial, and compares them.
+//!
+//! In the calm run, no request may be refused, time out or be repeated, and no node may suspect
+//! another node or replace a leader. Messages that a protocol repeats on purpose, such as
+//! heartbeats, do not count.
+//!
+//! After the faults, the cluster gets its time for recovery and 3 s more. In the next 3 s, no
+//! request may fail, and nine tenths as many must be answered as in the calm run. They may take
+//! twice as long, plus three round trips. Every replica must reach the position that the most
+//! advanced replica had when those seconds began.
+//!
+//! Servers that refuse by design, at a bulkhead or after a deadlock, may fail about twice as many
+//! requests as in the calm run. A failed trial becomes a scenario without `expect` lines.
 
 use super::trial::{Trial, WINDOW};
 use crate::fuzz::ending::cut_script;

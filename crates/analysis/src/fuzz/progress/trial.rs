@@ -1,4 +1,16 @@
 //! The settings, requests and faults of a trial.
+//!
+//! Arrivals are random or evenly spaced. Their rate is lowered until it is clearly below every
+//! limit that the engine names. A protocol that takes no load gets commands instead. Delays are
+//! fixed or random, with or without overtaking, and in some runs longer on the way to a few
+//! servers.
+//!
+//! The faults are those of short runs, or an outage of about half of the servers. In a quarter of
+//! the trials, the only fault is a lost disk that the engine can refill, such as that of a Raft
+//! follower. Properties that assume no lost disk are then not demanded. An engine that promises
+//! nothing after a lost disk loses none.
+//!
+//! Settings with a warning about their load or their repetitions get no trial.
 
 use crate::fuzz::designs::{self, Range};
 use crate::fuzz::generator::{Generator, names};

@@ -1,4 +1,8 @@
 //! What a design must achieve when its faults are over, and how long it may take.
+//!
+//! All replicas must have their primary's data, no node may hold a request or avoid another node,
+//! and queues with consumers must be empty. If the settings can fail even a single request, only
+//! two demands remain: the replicas converge, and every request ends.
 
 use std::rc::Rc;
 

@@ -2,6 +2,17 @@
 //!
 //! The trial first measures that capacity in short runs. The run itself then has 50 to 70 % of it, and
 //! passes through the stages of a [`Timetable`]. Each stage ends with a check.
+//!
+//! 1. *Endurance:* a steady load, in some trials for 10,000 requests. At most 5 % of the last
+//!    requests may fail, no link may be a second behind, and every replica must keep up.
+//! 2. *Recovery under load:* one server, about half of them or all are down for 3 s. After the time
+//!    to recover and catch up, the same must hold. Requests may take three times as long as before,
+//!    plus 200 ms.
+//! 3. *Draining:* the load ends. No request may stay open, and links and replicas must catch up.
+//! 4. *Recovery from a restart:* all servers restart, and a quarter of the load returns. The
+//!    demands of endurance apply again.
+//!
+//! A cluster that cannot serve one request a second must have a warning.
 
 mod capacity;
 mod judge;
