@@ -1,4 +1,6 @@
 //! Atomic commit: a crash at every step, and the costs that were published.
+//!
+//! The costs are unconfirmed: their sources were not available for comparison.
 
 use std::io::{self, Write};
 

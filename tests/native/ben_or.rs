@@ -31,6 +31,8 @@ fn numbers(session: &dyn Session, processes: u32, name: &str) -> Vec<Option<i64>
 }
 
 /// Ben-Or 1983, second-hand: if all start with the same value, they decide it in one round.
+/// Only an excerpt was available. It has the protocol, from whose steps 2 and 3 this follows, but
+/// its theorem is cut off.
 #[test]
 fn equal_inputs_are_decided_in_the_first_round() {
     for processes in 3..=7 {

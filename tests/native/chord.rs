@@ -42,6 +42,8 @@ fn three_peers_build_the_finger_tables_of_the_first_paper() {
     ));
 }
 
+/// Only an annotated excerpt without the figures was available. It has the lookup, and the first
+/// and last finger of node 8. The other fingers follow from their definition.
 #[test]
 fn ten_peers_build_the_fingers_and_the_lookup_of_the_journal_version() {
     assert_passes(&format!(

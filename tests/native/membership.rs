@@ -1,4 +1,7 @@
 //! Failure detectors, gossip and elections against numbers that others have published.
+//!
+//! The figures of Das et al. and Demers et al. are unconfirmed: they were not compared with the
+//! papers' text.
 #![expect(clippy::disallowed_methods, reason = "expected values are computed natively only")]
 
 use interleave::protocols::membership::detectors::arrivals::{Arrivals, PHI, phi};

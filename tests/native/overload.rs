@@ -103,6 +103,7 @@ fn fan_out_is_slow_as_often_as_dean_and_barroso_say() {
 
 /// The model of Jung, Berger and Balakrishnan, "Modeling TTL-based Internet Caches" (2003). With
 /// Poisson arrivals, each miss is followed by λT hits on average. So 1 in 5 is a miss if λT is 4.
+/// This is our derivation: only the abstract was available, which has the model but no formula.
 #[test]
 fn misses_follow_the_formula_for_a_time_to_live() {
     holds(
@@ -113,7 +114,8 @@ fn misses_follow_the_formula_for_a_time_to_live() {
 }
 
 /// Vattani, Chierichetti and Lowenstein, "Optimal Probabilistic Cache Stampede Prevention" (2015),
-/// second-hand: 10 reads a second of an item that takes 3 s recompute it 30 times.
+/// second-hand: 10 reads a second of an item that takes 3 s recompute it 30 times. The paper was
+/// not available, so the example is from a quotation in a reader's notes.
 #[test]
 fn a_stampede_has_the_size_of_rate_times_query_time() {
     for (cure, reads) in [("", 30), ("coalescing=on", 2), ("leases=on", 1)] {

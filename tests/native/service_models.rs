@@ -65,7 +65,8 @@ fn one_server_is_an_m_m_1_queue() {
 }
 
 /// Mitzenmacher (2001), second-hand: with many servers, the time is the sum of λ^(2^i − 2) over all
-/// i ≥ 1.
+/// i ≥ 1. The paper was not available. The model is from its abstract, and the formula from a
+/// formal restatement of its results at Prove2me.
 #[test]
 fn two_choices_approach_their_limit_in_the_largest_cluster() {
     for (load, requests) in [(0.5_f64, 30_000), (0.9, 150_000)] {

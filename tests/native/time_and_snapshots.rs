@@ -47,6 +47,7 @@ fn ntp_is_wrong_by_half_the_difference_of_the_ways() {
     }
 }
 
+/// The formula of RFC 5905 limits the error to half the round trip, whatever the two delays are.
 #[test]
 fn ntp_is_never_wrong_by_more_than_half_the_round_trip() {
     let mut session = start("ntp nodes=2 sources=1 correction=step\nnetwork delay=0ms+exp(10ms)");
@@ -129,6 +130,7 @@ fn the_table_of_timestamps_fills_while_an_exchange_runs() {
 
 /// Corbett et al. 2012, §3: with a poll every 30 s, 200 µs/s and 1 ms for the communication, ε is a
 /// sawtooth from about 1 to 7 ms, and 4 ms on average. §4.2.1: the wait is at least twice that.
+/// So the mean wait here is 8 ms, whereas Spanner itself measured about 5 ms.
 #[test]
 fn true_time_has_the_figures_of_spanner() {
     const WRITES: Time = 120;

@@ -38,6 +38,9 @@ fn three_stations_are_a_jackson_network() {
 
 /// Che's approximation: key i hits with the probability 1 − exp(−qᵢ T), where the characteristic
 /// time T makes these probabilities add up to the capacity.
+///
+/// Che, Tung and Wang, "Hierarchical Web Caching Systems" (2002), was not available. Both equations
+/// are from the notes of a public project.
 fn che(keys: u32, skew: f64, capacity: f64) -> f64 {
     let weights = Vec::from_iter((1..=keys).map(|key| libm::pow(key.into(), -skew)));
     let sum: f64 = weights.iter().sum();
