@@ -1,4 +1,4 @@
-//! The names that releases gave to modules. `docs/reference/compatibility.md` lists all aliases.
+//! The names that releases gave to modules. `docs/reference/compatibility.md` lists them.
 
 /// Defines a module with the items of a renamed one.
 macro_rules! renamed {

@@ -2,6 +2,10 @@
 //!
 //! The functions of the generated files are never called, so the compiler checks their types and
 //! makes no code for them.
+//!
+//! Each release since 1a277cc6 has such a file, and the page's lints also compile it for
+//! WebAssembly. Some public fields, constants and signatures have a type without a public path,
+//! such as `Cluster::world`. The files check these items, but not the members of that type.
 
 mod by_hand;
 mod checksums;

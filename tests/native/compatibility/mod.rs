@@ -2,6 +2,33 @@
 //!
 //! The files in `tests/links` and `tests/releases` were written by the releases. Lines are added to
 //! them, and never changed or removed. Only `tests/links/digests` follows the engines.
+//!
+//! # What guards each promise
+//! Paths are below `tests`. A release adds its samples in the same places.
+//!
+//! - Scenarios and designs: the words and bounds in `releases/words.txt` and `releases/lines.txt`.
+//!   Each release has a file in `links` with the id and link of every new or changed scenario of
+//!   its library. `links/samples.txt` has a link for each kind of scenario that the library lacks.
+//! - Code and modules: `links/samples.txt` and `releases/maelstrom`.
+//! - Runs: `links/digests`, `links/faults.txt` and `links/fingerprints.txt`.
+//! - Pictures and other files: a sample of each kind in `releases`.
+//! - Lessons: a file for each release in `links/lessons`, with its new or changed lessons.
+//! - Result links: a file in `links/results`, with a link and its marks for each of these lessons;
+//!   also `releases/homework` and `releases/course`.
+//! - Courses: `releases/course`, `links/course-1.txt`, and a course of all lessons in
+//!   `links/courses.txt`. Translations name the frame's words by their English text, which must
+//!   stay.
+//! - SCORM: `releases/scorm`, `releases/course` and `browser/scorm.test.mjs`. The manifest stays
+//!   the same, and version 1 of `suspend_data` stays readable.
+//! - Routes, and the keys and formats of the browser's storage: `browser/stored.test.mjs`.
+//! - The command line: `commands.txt`, `exits.txt`, `fields.txt` and `columns.txt` in `releases`.
+//! - Parameters and messages of embeds: `releases/words.txt` and `browser/embed.test.mjs`.
+//! - Practice problems: `golden/practice.txt`. Lessons and result links name a problem only by its
+//!   kind, level and seed, so a generated problem must never change.
+//! - Rust: `public_api`.
+//!
+//! Each run tests the released code tasks again, which takes many minutes without
+//! `--features wasmtime`.
 
 mod commands;
 mod courses;
