@@ -228,9 +228,9 @@ fn print(execution: &Execution, mut log: Log, trace: bool, out: &mut Out) {
     let (ordered, concurrent) = read::pairs(&mut log);
     let names: Vec<&str> = hosts.iter().map(|host| &*host.name).collect();
     out.line(format!(
-        "{} events of {} hosts ({}); pairs: {ordered} ordered, {concurrent} concurrent",
-        log.count(),
-        names.len(),
+        "{} of {} ({}); pairs: {ordered} ordered, {concurrent} concurrent",
+        counted(log.count() as u64, "event"),
+        counted(names.len() as u64, "host"),
         names.join(", ")
     ));
 }

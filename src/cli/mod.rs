@@ -45,7 +45,7 @@ use clap::{CommandFactory, FromArgMatches, Parser};
 use output::{Out, remark};
 
 #[doc(hidden)]
-#[deprecated = "moved to `exchange::jepsen`"]
+#[deprecated = "moved to `formats::jepsen`"]
 pub use crate::formats::jepsen::recording;
 
 const NOTES: &str = "\

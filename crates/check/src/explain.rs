@@ -200,7 +200,7 @@ fn explain_wrong(
     let found = if rows.is_empty() { "nothing stored".to_string() } else { rows.join(", ") };
     Some(match before.last() {
         Some(&last) => format!(
-            "The answers before that one fit an order that ends with {}. It leaves {found}, \
+            "The earlier answers fit an order that ends with {}. It leaves {found}, \
              after which {asked} would answer {out}.",
             history.line(last)
         ),

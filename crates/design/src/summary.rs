@@ -64,6 +64,7 @@ fn health(run: &dyn Session) -> String {
         (0, 0) => None,
         (_, 0) => Some("No request has failed in the last second.".to_string()),
         (0, _) => Some("All requests fail.".to_string()),
+        (answered, errors) if errors > answered => Some("Most requests fail.".to_string()),
         _ => Some("Some requests fail.".to_string()),
     }));
     if of_users(run, "stale_reads") > 0 {

@@ -70,7 +70,7 @@ pub fn request(trace: &RequestTrace, title: &str, width: f64) -> Drawing {
         sheet.hint(&format!("{} of {} rows are drawn.", shown.len(), trace.rows.len()));
     }
     if shown.iter().any(|place| trace.abandoned_at(*place).is_some()) {
-        sheet.hint("Pale bars are in vain: a caller has stopped waiting.");
+        sheet.hint("Pale bars show wasted work: a caller gave up.");
     }
     sheet.shares();
     sheet.drawing.height += GAP;

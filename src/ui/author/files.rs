@@ -41,8 +41,8 @@ pub fn Files(props: &FilesProps) -> Html {
 
     let is_course = draft.is_course;
     let (format, other, other_name) = match is_course {
-        true => ("docs/courses/", EDITOR, "Write a lesson"),
-        false => ("docs/lessons/", COURSE_EDITOR, "Make a course"),
+        true => ("docs/lesson-format/#course-files", EDITOR, "Write a lesson"),
+        false => ("docs/lesson-format/", COURSE_EDITOR, "Make a course"),
     };
     html! {
         <div class="actions">

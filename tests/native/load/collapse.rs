@@ -61,7 +61,7 @@ fn growing_siblings_are_named_with_a_cure_that_works() {
 until 35s";
     let head = "quorum_store nodes=3 clients=3 read=1";
     let warning = collapse(&format!("{head}\n{run}")).expect("a warning");
-    assert!(warning.ends_with("The cure is `conflicts=last_writer_wins`."), "{warning}");
+    assert!(warning.ends_with("The fix is `conflicts=last_writer_wins`."), "{warning}");
     let recovers = "expect at end load.recent.errors = 0";
     assert_eq!(collapse(&format!("{head} conflicts=last_writer_wins\n{run}\n{recovers}")), None);
 }
@@ -80,7 +80,7 @@ at 10s crash all\nat 13s restart all\nuntil 30s";
 fn a_cache_that_does_not_refill_is_named_with_a_cure_that_works() {
     let run = "at 0s load 60/s over=20s keys=100\nat 40s crash n2\nat 43s restart n2\nuntil 70s";
     let warning = collapse(&format!("caching\n{run}")).expect("a warning");
-    assert!(warning.ends_with("do not refill it. The cure is `workers=4`."), "{warning}");
+    assert!(warning.ends_with("do not refill it. The fix is `workers=4`."), "{warning}");
     let recovers = "expect at end load.recent.errors = 0";
     assert_eq!(collapse(&format!("caching workers=4\n{run}\n{recovers}")), None);
 }
@@ -137,7 +137,7 @@ fn a_retry_storm_is_named_while_a_server_is_down_that_was_not_needed() {
     let run = "raft\nat 0s bandwidth 10kB/s\nat 1s load 18/s\nat 5s crash leader
 at 25s load 200/s for=5s\nuntil 150s";
     let warning = collapse(run).expect("a warning");
-    assert!(warning.contains("The cure is to retry later: `clients timeout=2s`, if"), "{warning}");
+    assert!(warning.contains("The fix is to retry later: `clients timeout=2s`, if"), "{warning}");
     let cure = "clients timeout=2s\nexpect at end load.recent.errors = 0";
     assert_eq!(collapse(&format!("{run}\n{cure}")), None);
 }

@@ -193,7 +193,7 @@ impl Cure {
 }
 
 /// Describes an overload that sustains itself: a server or a link is saturated at a rate that was served
-/// before. The cure is `None` if no setting is known to end it.
+/// before. The fix is `None` if no setting is known to end it.
 pub fn overload(entry: &Entry, run: &dyn Session) -> Option<(String, Option<Cure>)> {
     let (truth, setup, end) = (run.truth()?, run.setup(), run.now() / SLICE * SLICE);
     let is_well =
@@ -226,7 +226,7 @@ pub fn overload(entry: &Entry, run: &dyn Session) -> Option<(String, Option<Cure
         });
         let words = format!(
             "the run ends in a retry storm: {saturated}{harm}. A request takes {now} attempts, and \
-             took {usual} while this load was served. The cure is {cure}{proviso}."
+             took {usual} while this load was served. The fix is {cure}{proviso}."
         );
         return Some((words, Some(Cure::NoRetries)));
     }
@@ -255,7 +255,7 @@ fn known_reason(entry: &Entry, run: &dyn Session) -> Option<(String, Cure)> {
     let (name, value) = (overload.cure)(params);
     let place = entry.info.params.iter().position(|param| param.name == name)?;
     let applies = run.notes_reached() >> note & 1 == 1 && params.values[place] != value;
-    let words = format!("{}. The cure is `{name}={value}`.", overload.why);
+    let words = format!("{}. The fix is `{name}={value}`.", overload.why);
     applies.then_some((words, Cure::Param(place, value)))
 }
 

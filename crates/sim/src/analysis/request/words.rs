@@ -92,7 +92,7 @@ impl RequestTrace {
         story.extend(remarks.map(|it| it.text.clone()));
         story.extend(
             self.abandoned_at(place).map(|at| {
-                format!("the last {} were in vain", duration(row.to() - at.max(row.from)))
+                format!("the last {} were wasted", duration(row.to() - at.max(row.from)))
             }),
         );
         format!("{head}: {}", story.join("; "))
