@@ -78,9 +78,9 @@ const POLICIES: &[&str] =
     &["round_robin", "weighted", "random", "least_connections", "two_choices", "hash"];
 
 settings! {
-    /// The regions that the replicas take in turn.
+    /// The regions. Replicas are assigned to them in turn.
     IN: "in" "Regions" = "" in Form::Regions;
-    /// It is near every region and outlives each of them, as an anycast address or a CDN does.
+    /// The part is near every region and survives the loss of any, like a CDN.
     GLOBAL: "global" "Outside all regions" = "off" in Form::Flag;
     /// How many nodes do the same work.
     REPLICAS: "replicas" "Replicas" = "1" in NODES;
@@ -92,35 +92,35 @@ settings! {
     POLICY: "policy" "Policy" = "round_robin" in Form::Words(POLICIES);
     /// The time between health checks. A server that misses two gets no requests.
     CHECK: "check" "Health check" = "1s" in Form::Time(50 * MILLISECOND, MINUTE), or off;
-    /// The most requests a second at each replica. Further ones are refused.
+    /// The rate limit of a replica, per second. Further requests are refused.
     LIMIT: "limit" "Rate limit" = "off" in Form::Count(1, 100_000), or off;
 
     /// How many requests a replica handles at once.
     WORKERS: "workers" "Workers" = "16" in Form::Count(1, 10_000);
-    /// How many requests can wait at a node. Further ones are refused.
+    /// How many requests can wait at a node. More are refused.
     QUEUE: "queue" "Queue" = "100" in Form::Count(0, MAX_QUEUE);
     /// The median time for a request, without its calls. `exp(5ms)` is exponential with that mean.
     TIME: "time" "Own work" = "5ms" in Form::Work(10, MINUTE);
-    /// The time within which 99 % of that work is done. With `off`, it does not vary.
+    /// The 99th percentile of `time`. With `off`, the time does not vary.
     P99: "p99" "Own work, p99" = "off" in Form::Time(10, MINUTE), or off;
     /// The share of requests that fail after the work.
     ERRORS: "errors" "Errors" = "0%" in Form::Share(0);
-    /// A worker waits for the calls of its request. Otherwise it is free after its own work.
+    /// A worker waits for the calls that it makes. With `off`, it is free after its own work.
     BLOCKING: "blocking" "Workers wait for calls" = "on" in Form::Flag;
-    /// Autoscaling starts further replicas, up to so many in all.
+    /// Turns on autoscaling, up to this number of replicas.
     MAX: "max" "Autoscale up to" = "off" in NODES, or off;
-    /// The busy share at which autoscaling aims.
+    /// The utilization that autoscaling aims for.
     TARGET: "target" "Target busy share" = "70%" in Form::Share(10_000);
     /// How often autoscaling decides.
     EVERY: "every" "Decide every" = "2s" in Form::Time(500 * MILLISECOND, 10 * MINUTE);
-    /// How long a replica that autoscaling starts needs before it gets requests.
+    /// How long a new replica takes to start before it gets requests.
     STARTUP: "startup" "Start-up time" = "5s" in Form::Time(0, 10 * MINUTE);
-    /// How long a lower need must last before autoscaling stops a replica.
+    /// How long the load must stay low before autoscaling stops a replica.
     COOLDOWN: "cooldown" "Cooldown" = "30s" in Form::Time(0, 10 * MINUTE);
 
-    /// How many keys a replica holds. The least recently used one goes first.
+    /// How many keys a replica holds. The least recently used key is evicted.
     CACHE_CAPACITY: "capacity" "Keys" = "1000" in Form::Count(1, MAX_KEYS);
-    /// How long after it was stored a value may be used.
+    /// How long a stored value stays valid.
     TTL: "ttl" "Time to live" = "60s" in Form::Time(MILLISECOND, 60 * MINUTE), or off;
     /// Only one request fetches a missing key, and the others wait for it.
     COALESCE: "coalesce" "Coalesce misses" = "off" in Form::Flag;
@@ -129,65 +129,65 @@ settings! {
 
     /// How many copies there are besides the primary.
     FOLLOWERS: "replicas" "Replicas besides the primary" = "0" in Form::Count(0, NODES_MAX - 2);
-    /// How many primaries, each with its replicas, divide the keys.
+    /// The number of shards. Each has a primary and its replicas.
     SHARDS: "shards" "Shards" = "1" in Form::Count(1, 26);
     /// How many queries a node runs at once.
     CONNECTIONS: "connections" "Connections" = "10" in Form::Count(1, 10_000);
     /// The median time of a query. `exp(5ms)` is exponential with that mean.
     QUERY_TIME: "time" "Query time" = "5ms" in Form::Work(10, MINUTE);
-    /// The time within which 99 % of the queries are done. With `off`, it does not vary.
+    /// The 99th percentile of `time`. With `off`, the time does not vary.
     QUERY_P99: "p99" "Query time, p99" = "off" in Form::Time(10, MINUTE), or off;
     /// Which nodes serve reads.
     READS: "reads" "Read from" = "any" in Form::Words(&["any", "primary", "replicas"]);
-    /// How long after its commit a write is sent to the replicas, unless they are synchronous.
+    /// The delay from a commit until the write is sent to the replicas. Ignored with `sync`.
     LAG: "lag" "Replica lag" = "100ms" in Form::Time(0, MINUTE);
-    /// How long a replica needs for each write, one at a time. If empty, a tenth of the query time.
+    /// The time that a replica needs to apply each write. By default, a tenth of `time`.
     APPLY: "apply" "Time to apply a write" = "" in Form::Time(0, MINUTE);
     /// A write is answered only when the replicas have applied it.
     SYNC: "sync" "Synchronous" = "off" in Form::Flag;
     /// After this long without a report from the primary, a replica replaces it.
     FAILOVER: "failover" "Failover after" = "2s" in Form::Time(SECOND, 10 * MINUTE), or off;
 
-    /// How many messages a replica holds for each consumer. Further ones are refused.
+    /// How many messages a replica holds for each consumer. More are refused.
     QUEUE_CAPACITY: "capacity" "Messages" = "10000" in Form::Count(1, MAX_QUEUE);
     /// How long a consumer may take before the message is delivered again.
     REDELIVERY: "redelivery" "Redeliver after" = "5s" in WAIT;
-    /// After so many failed deliveries, a message is a dead letter.
+    /// After this many failed deliveries, a message is a dead letter.
     DELIVERIES: "deliveries" "Deliveries" = "3" in Form::Count(1, 100);
 
     /// How long the caller waits for each attempt.
     TIMEOUT: "timeout" "Timeout" = "1s" in WAIT;
     /// How often the caller repeats a failed attempt.
     RETRIES: "retries" "Retries" = "0" in Form::Count(0, 10);
-    /// The wait before the first retry. It doubles with each further one.
+    /// The wait before the first retry. It doubles with each retry.
     BACKOFF: "backoff" "Backoff" = "off" in WAIT, or off;
     /// The caller waits for a random part of the backoff.
     JITTER: "jitter" "Jitter" = "on" in Form::Flag;
-    /// Retries need more than 5 of 10 tokens. A failure costs 1, and a success earns 0.1.
+    /// Retries stop when 5 of 10 tokens are spent. A failure costs 1, a success earns 0.1.
     BUDGET: "budget" "Retry budget" = "off" in Form::Flag;
     /// When 5 of the last 10 attempts have failed, calls fail at once for this long.
     BREAKER: "breaker" "Circuit breaker" = "off" in WAIT, or off;
-    /// The most open calls of a replica. Further ones fail at once.
+    /// How many calls a replica may have open. More fail at once.
     BULKHEAD: "bulkhead" "Bulkhead" = "off" in Form::Count(1, 10_000), or off;
 
     /// Whether the call reads or writes. With `same`, it does what the request does.
     DOES: "does" "Does" = "same" in Form::Words(&["same", "read", "write"]);
-    /// The kinds of request that make the call, if not all do.
+    /// The kinds of request that make the call. By default, all do.
     FOR: "for" "Only for" = "" in Form::Requests;
     /// The share of requests that make the call.
     CHANCE: "chance" "Chance" = "100%" in Form::Share(1);
-    /// After the call before it, in parallel with that, or without waiting for it.
+    /// The call follows the previous call, runs in parallel with it, or is not awaited.
     MODE: "mode" "Order" = "sequence" in Form::Words(&["sequence", "parallel", "async"]);
-    /// How many such calls are made at once.
+    /// How many copies of the call are made at once.
     TIMES: "times" "Times" = "1" in Form::Count(1, 100);
     /// The request succeeds even if the call fails.
     OPTIONAL: "optional" "Optional" = "off" in Form::Flag;
-    /// A cache that a read asks first and fills after a miss. A write removes its key from it.
+    /// Reads try this cache first, and fill it after a miss. Writes remove their key from it.
     CACHE: "cache" "Cache" = "" in Form::Cache;
     /// The weight of each server of the callee, for the policy `weighted`.
     WEIGHT: "weight" "Weight" = "1" in Form::Count(1, 100);
 
-    /// Its share of all requests. Kinds without one divide the rest equally.
+    /// The share of all requests. Kinds without a share split the rest equally.
     SHARE: "share" "Share" = "" in Form::Share(0);
     /// Whether the request reads or writes its key.
     REQUEST_DOES: "does" "Does" = "read" in Form::Words(&["read", "write"]);

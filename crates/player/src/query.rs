@@ -1,7 +1,7 @@
 //! The parameters in the query of the address.
 //!
 //! [`PARAMS`] is the single table: the parser uses it, the notice about a wrong value quotes it,
-//! and a test compares it with the table in `docs/guides/embedding.md`.
+//! and a test writes the list in `docs/reference/embed-reference.md` from it.
 
 use interleave_draw::text;
 use interleave_scenario::lex::is_hidden;
@@ -73,9 +73,9 @@ pub const PARAMS: &[Param] = &[
         "the opening question, or the moment that shows the scenario best",
         Kind::Free,
     ),
-    param("try", "actions, such as crash n1", "the system's verbs", Kind::Free),
+    param("try", "actions, such as crash n1", "the usual buttons", Kind::Free),
     param("autoplay", FLAG, "0 for frames and links, otherwise 1", Kind::Flag),
-    param("speed", "0.01 to 100", "narrated; 0.1 without captions", SPEED),
+    param("speed", "0.01 to 100", "automatic; 0.1 without captions", SPEED),
     param("loop", FLAG, "0", Kind::Flag),
     param("edit", FLAG, "1", Kind::Flag),
     param("links", FLAG, "1", Kind::Flag),
