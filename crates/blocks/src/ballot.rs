@@ -6,7 +6,8 @@ use interleave_model::types::NodeId;
 use interleave_model::view::{Value, dotted};
 
 /// The highest round that the parser accepts.
-const ROUND_MAX: u32 = 1_000_000;
+#[doc(hidden)]
+pub const ROUND_MAX: u32 = 1_000_000;
 
 /// A ballot, ordered by its round and then by its proposer. The default is lower than every ballot.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

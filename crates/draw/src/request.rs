@@ -23,7 +23,8 @@ const TIMES: f64 = 58.0;
 const THINNEST: f64 = 2.0;
 /// The user's wait gets at least this part of the axis, however long the work after it goes on.
 const WAIT_PART: f64 = 0.7;
-const MOST_ROWS: usize = 48;
+#[doc(hidden)]
+pub const MOST_ROWS: usize = 48;
 const MOST_SHARES: usize = 6;
 /// The opacity of work that is in vain.
 const FADED: f64 = 0.4;

@@ -56,6 +56,9 @@ use serde::{Deserialize, Serialize};
 pub use self::full::FullLesson;
 use interleave_model::types::Time;
 
+#[doc(hidden)]
+pub use self::runs::EVENTS_MAX;
+
 /// A lesson.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -31,7 +31,8 @@ pub const LENGTH_MAX: usize = 4_096;
 
 const VERSION: &str = "1.";
 /// The bytes that fit even if they cannot be compressed.
-const ROOM: usize = 3_000;
+#[doc(hidden)]
+pub const ROOM: usize = 3_000;
 /// What a text may unpack to.
 const UNPACKED_MAX: usize = 1 << 20;
 

@@ -9,7 +9,8 @@ use super::suspend::State;
 use super::{Answers, Prediction, Step, Task};
 
 /// The length of an id or a response, in the units of UTF-16.
-const TEXT_MAX: usize = 255;
+#[doc(hidden)]
+pub const TEXT_MAX: usize = 255;
 
 /// The result of a task, as an entry of `cmi.interactions`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

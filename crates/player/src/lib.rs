@@ -4,6 +4,7 @@
 //! time. What a command needs from the browser, it returns as an [`effect::Effect`]. The other
 //! modules are the plain values that it is made of, in reading order.
 
+pub mod limits;
 pub mod frame;
 pub mod site_address;
 pub mod query;

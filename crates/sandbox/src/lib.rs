@@ -22,7 +22,8 @@
 
 mod turn;
 mod program;
-mod limits;
+#[doc(hidden)]
+pub mod limits;
 mod wasm;
 mod quickjs;
 mod wire;

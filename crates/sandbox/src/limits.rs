@@ -1,4 +1,5 @@
-//! What one node may use. A change here can change runs. `docs/reference/node-interface.md` lists the values.
+//! What one node may use. A change here can change runs.
+//! `docs/reference/limits.md` lists the values.
 //!
 //! The prelude limits pending timers, because only it knows them.
 
@@ -26,6 +27,14 @@ pub const LABEL_CHARS: usize = 80;
 /// The values of `node.show`, and the items of each.
 pub const SHOWN_ITEMS: usize = 32;
 
+/// The memory of a node with JavaScript, and of all such nodes together, in MiB.
+pub const NODE_MIB: usize = 8;
+pub const CLUSTER_MIB: usize = 64;
+
+/// The memory of a node that is a WASI module, and of all such nodes together, in MiB.
+pub const MODULE_MIB: usize = 256;
+pub const MODULES_MIB: usize = 1_024;
+
 /// Returns the fuel for the values of `node.show`. A picture looks at all nodes at once.
 pub fn fuel_per_look(nodes: usize) -> u64 {
     FUEL_PER_EVENT / nodes.max(10) as u64
@@ -34,5 +43,5 @@ pub fn fuel_per_look(nodes: usize) -> u64 {
 /// Returns the memory of each node in a cluster. All its heaps must fit into the pool together, or
 /// every event would have to rebuild one.
 pub fn memory_bytes(nodes: usize) -> usize {
-    (64 / nodes.max(1)).clamp(1, 8) * MIB
+    (CLUSTER_MIB / nodes.max(1)).clamp(1, NODE_MIB) * MIB
 }

@@ -18,6 +18,14 @@ pub const MAX_REMARKS: usize = 500;
 /// The maximum length of a word or a quoted text, in characters.
 pub const MAX_STRING: u32 = 200;
 
+/// The longest name of a node or a region, in letters. A card has no room for more.
+#[doc(hidden)]
+pub const MAX_NAME: usize = 16;
+
+/// The maximum number of `ask` lines.
+#[doc(hidden)]
+pub const MAX_QUESTIONS: usize = 12;
+
 /// The longest time that a scenario may name: the latest `until`.
 pub const MAX_TIME: Time = 4 * 3_600 * SECOND;
 

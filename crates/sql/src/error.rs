@@ -1,7 +1,7 @@
 //! The errors of statements, with the codes and messages of each database.
 
 use crate::dialect::Dialect;
-use crate::limits::{MAX_CHANGES, MAX_LENGTH};
+use crate::limits::{MAX_CHANGES, MAX_DIGITS, MAX_LENGTH};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Error {
@@ -105,7 +105,7 @@ impl Error {
             TooLong(length, _) => ("22001", format!("value too long for type character varying({length})")),
             Malformed(name, text) => ("22P02", format!("invalid input syntax for type {name}: \"{text}\"")),
             DivisionByZero => ("22012", "division by zero".into()),
-            TooLarge => ("54000", format!("Interleave is limited to {MAX_CHANGES} changes of rows, texts of {MAX_LENGTH} characters and numbers of 28 digits")),
+            TooLarge => ("54000", format!("Interleave is limited to {MAX_CHANGES} changes of rows, texts of {MAX_LENGTH} characters and numbers of {MAX_DIGITS} digits")),
             NoTable(table) => ("42P01", format!("relation \"{table}\" does not exist")),
             NoColumn(column) => ("42703", format!("column \"{column}\" does not exist")),
             NoIndex(name) => ("42704", format!("constraint \"{name}\" does not exist")),

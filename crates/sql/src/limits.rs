@@ -30,3 +30,6 @@ pub const MAX_LENGTH: usize = 1_000;
 
 /// The digits after the point of a decimal column.
 pub const MAX_SCALE: u32 = 12;
+
+/// The digits of a number. The type `Decimal` has no room for more.
+pub const MAX_DIGITS: u32 = 28;

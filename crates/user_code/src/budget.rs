@@ -4,9 +4,9 @@ use interleave_model::types::{SECOND, Time};
 use interleave_sandbox::{FUEL_PER_EVENT, Turn};
 
 /// A node may send this many more messages in a second for each node.
-const MESSAGES_PER_PEER: u64 = 200;
+pub const MESSAGES_PER_PEER: u64 = 200;
 /// The most timers of a node that fire in one second.
-const TIMERS: u64 = 5_000;
+pub const TIMERS: u64 = 5_000;
 /// What it takes to keep an event or an effect, besides its texts.
 const OVERHEAD: u64 = 128;
 
@@ -24,10 +24,10 @@ pub fn effort_of(turn: &Turn) -> u64 {
 
 /// What a node may use in one second, and all nodes together in a run. Rewinding needs all these bytes.
 pub struct Limits {
-    messages: u64,
-    logs: u64,
-    fuel: u64,
-    run_bytes: u64,
+    pub messages: u64,
+    pub logs: u64,
+    pub fuel: u64,
+    pub run_bytes: u64,
 }
 
 impl Limits {

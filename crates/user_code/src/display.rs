@@ -35,7 +35,7 @@ pub const LOG: &str = "standard error";
 pub const LAPSES: &str = "Maelstrom would reject";
 /// The number of a program's latest lines of log in the inspector, and once it has stopped.
 const LOG_LINES: u64 = 10;
-const LAST_LINES: u64 = 32;
+pub const LAST_LINES: u64 = 32;
 /// A table would cut a row with more characters.
 const LOG_ROW: usize = 60;
 

@@ -16,7 +16,7 @@ use interleave_sandbox::{Boot, Clocks, Effect, Fault, News, Observation, Process
 use interleave_sim::verdict::Verdicts;
 
 /// The most invariants that the code may name in a run.
-const INVARIANTS_MAX: usize = 32;
+pub const INVARIANTS_MAX: usize = 32;
 
 /// The JavaScript of a run.
 #[derive(Clone)]

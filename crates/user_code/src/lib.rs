@@ -41,6 +41,16 @@ pub use {
 #[cfg(not(target_arch = "wasm32"))]
 pub use {display::READY, tables::Timer, workloads::elle::ElleModel};
 
+#[doc(hidden)]
+pub use {
+    budget::{Limits, MESSAGES_PER_PEER, TIMERS},
+    display::LAST_LINES,
+    engine::{FIRST_TOPOLOGY_WAIT, SETUP_WAIT},
+    invariants::INVARIANTS_MAX,
+    node::DISK_BYTES,
+    workloads::TEXT_MAX,
+};
+
 macro_rules! listings {
     ($($name:ident: $workload:ty),*) => {
         &[$(Listing::of::<UserCode<$workload>>(

@@ -14,7 +14,7 @@ use interleave_sim::chunks::Chunks;
 use interleave_sim::declare::Unhashed;
 
 /// The size of a disk, in bytes of JSON.
-const DISK_BYTES: u64 = 256 << 10;
+pub const DISK_BYTES: u64 = 256 << 10;
 
 /// One node. What is not hashed follows from the messages, which the processes hash.
 #[derive(Clone, Default, Hash)]

@@ -11,12 +11,11 @@ use crate::lesson::course::outline::value_of;
 use crate::lesson::course::{self, is_course};
 use crate::lesson::own;
 use crate::lesson::read::{is_lesson, normalized, scalar};
+use crate::player::limits::DRAFTS_MAX;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::lessons::{COURSE_EDITOR, EDITOR};
 
 const KEY: &str = "interleave-lesson-drafts";
-/// So many lessons are kept, and as many courses.
-const DRAFTS_MAX: usize = 20;
 
 /// A lesson or a course that is being written.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]

@@ -3,10 +3,8 @@
 use js_sys::{JsString, Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
+use crate::player::limits::SHORT_FIELD;
 use crate::ui::hooks::browser;
-
-/// The maximum length of a short field of a message, in characters.
-const SHORT: u32 = 100;
 
 /// Why a message is refused: a stable code, and a sentence.
 pub type Refusal = (&'static str, String);
@@ -49,9 +47,9 @@ pub fn limited(value: &JsValue, most: u32) -> Option<String> {
     if text.length() > most { None } else { value.as_string() }
 }
 
-/// Returns a text of at most [`SHORT`] characters.
+/// Returns a text of at most [`SHORT_FIELD`] characters.
 pub fn short(value: &JsValue) -> Option<String> {
-    limited(value, SHORT)
+    limited(value, SHORT_FIELD)
 }
 
 /// Returns a whole number within bounds.

@@ -10,6 +10,7 @@ use super::updates::{Watched, broken, state_of};
 use super::{API, Host};
 use crate::lesson::judge::Condition;
 use crate::player::command::{Highlight, WATCH_ONLY};
+use crate::player::limits::{LONGEST_LINE, MAX_LIST_LEN, MAX_SEEK_EVENTS, MAX_STEP_EVENTS};
 use crate::player::query::{self, Kind, SPEED};
 use crate::player::scene::Selection;
 use crate::player::source;
@@ -21,12 +22,6 @@ use crate::ui::state::store::Command;
 
 /// The topics of a subscription, which is a set of bits in this order.
 const TOPICS: [&str; 3] = ["state", "event", "check"];
-/// The maximum number of events that `seek` computes beyond the known ones.
-const MAX_SEEK_EVENTS: u64 = 100_000;
-/// The longest action, condition or note, in characters.
-const LONGEST_LINE: u32 = 200;
-/// The longest list in a message.
-const MAX_LIST_LEN: u32 = 16;
 
 /// The value of an answer, or `None` if it has already been sent.
 pub(super) type Answer = Result<Option<JsValue>, Refusal>;
@@ -100,7 +95,7 @@ impl Host {
     fn step(&self, data: &JsValue) -> Result<(), Refusal> {
         let count = match get(data, "n") {
             none if none.is_undefined() => Some(1.0),
-            given => whole(&given, -1_000.0, 1_000.0),
+            given => whole(&given, -f64::from(MAX_STEP_EVENTS), f64::from(MAX_STEP_EVENTS)),
         };
         let count = count.ok_or_else(|| bad("n", "a whole number from -1000 to 1000"))?;
         self.store.send(Command::Step(count as i64));

@@ -10,6 +10,7 @@ use super::Host;
 use super::message::post_to;
 use crate::lesson::judge::Condition;
 use crate::player::frame::LESSON_HEIGHT;
+use crate::player::limits::EVENTS_AT_ONCE;
 use crate::player::scene::Scene;
 use crate::types::NodeNames;
 use crate::ui::hooks::browser;
@@ -37,8 +38,6 @@ const CAPS: [&str; 17] = [
 ];
 /// The least time between two `state` messages while the run plays, in milliseconds.
 const STATE_EVERY_MS: f64 = 100.0;
-/// The maximum number of events that are sent at once; of more, only the last ones are.
-const EVENTS_AT_ONCE: u64 = 64;
 /// A decrease of the page's height by less than this is not reported, so that the embedding page
 /// does not jump with each line of text.
 const SLACK_PX: f64 = 48.0;

@@ -16,6 +16,7 @@ use crate::formats::jepsen::judge::{
 };
 use crate::formats::jepsen::recording::{self, Counts, Reading};
 use crate::on_demand::{Part, part};
+use crate::player::limits::HISTORY_MEMORY;
 use crate::player::seek::Slice;
 use crate::sim::memory;
 use crate::spec::Consistency;
@@ -28,9 +29,6 @@ const PAUSE_MS: u32 = 250;
 
 /// A history with up to this many calls is explained so soon that its verdict alone would flicker.
 const FEW_CALLS: usize = 100;
-
-/// The memory that the page may have in use during a check.
-const MEMORY: usize = memory::BUDGET * 3 / 2;
 
 /// What the reader has said about a history.
 #[derive(Clone, Default, PartialEq)]
@@ -177,7 +175,7 @@ async fn check_in_slices(text: Rc<str>, settings: Settings, show: Show, stopped:
             if turn(work.as_mut()) == Poll::Ready(()) {
                 return;
             }
-            if memory::used() > MEMORY {
+            if memory::used() > HISTORY_MEMORY {
                 let mut lines = latest.take().map_or(Vec::new(), |verdict| verdict.lines);
                 let what = match lines.len() {
                     0 => "Undecided",

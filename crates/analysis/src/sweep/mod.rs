@@ -13,3 +13,6 @@ pub use plan::{Plan, Request};
 pub use report::Report;
 #[cfg(target_arch = "wasm32")]
 pub use {figures::Figures, plan::proposed_rates, plan::settings};
+
+#[doc(hidden)]
+pub use plan::{MAX_REQUESTS, MAX_RUNS};

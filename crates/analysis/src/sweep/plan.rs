@@ -14,9 +14,9 @@ use interleave_sim::quantity;
 use interleave_sim::region::same_name;
 
 /// The most runs of a sweep.
-const MAX_RUNS: u64 = 1_000;
+pub const MAX_RUNS: u64 = 1_000;
 /// The most requests that may be expected in all its runs together.
-const MAX_REQUESTS: u64 = 10_000_000;
+pub const MAX_REQUESTS: u64 = 10_000_000;
 
 /// The setting that changes the `load` lines.
 pub(super) const RATE: &str = "rate";

@@ -6,7 +6,7 @@ use interleave_model::spec::workloads::GrowOp;
 use interleave_model::types::Time;
 
 /// With more additions in doubt, only the least and the greatest sum are checked.
-const DOUBTFUL_MAX: i64 = 10;
+pub const DOUBTFUL_MAX: i64 = 10;
 
 #[derive(Clone, Default)]
 pub struct CounterChecker {

@@ -10,7 +10,7 @@ use crate::linearizability::{Conflict, Limits, Verdict, linearizability};
 use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Service};
 
 /// Each answer starts a new search, so both the history of a key and the search must be short.
-const CALLS_MAX: usize = 400;
+pub const CALLS_MAX: usize = 400;
 const LIMITS: Limits = Limits { states: 20_000 };
 const TOO_LONG: &str = "a key has too many calls to judge while the run goes on";
 

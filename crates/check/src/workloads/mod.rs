@@ -12,10 +12,10 @@ mod shared_map;
 mod transactions;
 mod unique_ids;
 
-pub use counter::CounterChecker;
+pub use counter::{CounterChecker, DOUBTFUL_MAX};
 pub use echo::EchoChecker;
 pub use kafka::KafkaChecker;
-pub use key_value::KeyValueChecker;
+pub use key_value::{CALLS_MAX, KeyValueChecker};
 pub use set::SetChecker;
 pub use transactions::{IsolationModel, TransactionChecker};
 pub use unique_ids::UniqueIdsChecker;

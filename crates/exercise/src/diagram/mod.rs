@@ -15,7 +15,8 @@ pub use picture::Look;
 pub(crate) use picture::premises;
 pub use stroke::{Stroke, Tool};
 
-const COLUMNS_MAX: u32 = 60;
+#[doc(hidden)]
+pub const COLUMNS_MAX: u32 = 60;
 
 /// The events of a run, with the messages between them.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -15,6 +15,12 @@ use interleave_scenario::{FullScenario, parse_full};
 pub use picture::picture;
 use plan::Plan;
 
+#[doc(hidden)]
+pub use {
+    notation::{STEPS_MAX, TRANSACTIONS_MAX},
+    plan::ROWS_MAX,
+};
+
 /// The levels of `mvcc`, and then the engine that has no levels.
 pub const LEVELS: &[&str] = &[
     "read_uncommitted",

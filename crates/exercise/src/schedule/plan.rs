@@ -3,7 +3,7 @@
 use super::Schedule;
 use super::notation::{self, Step, Verb};
 
-const ROWS_MAX: usize = 12;
+pub const ROWS_MAX: usize = 12;
 const TIMESTAMP_MAX: u32 = 1_000_000;
 
 pub struct Plan {

@@ -18,6 +18,9 @@ use interleave_scenario::lex::lex;
 use interleave_scenario::parse::protocols_in;
 use interleave_scenario::{Document, parse_full};
 
+#[doc(hidden)]
+pub use self::plan::RUNS_MAX;
+
 /// What a code task gives and demands. Making one runs no code.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]

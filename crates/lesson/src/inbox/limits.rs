@@ -7,16 +7,16 @@ use std::rc::Rc;
 pub const FILE_MAX: usize = 64 << 20;
 
 /// The maximum number of bytes that all archives in a file unpack to.
-const UNPACKED_MAX: u64 = 256 << 20;
+pub const UNPACKED_MAX: u64 = 256 << 20;
 
 /// The maximum number of files inside a file, and of its deliveries.
 pub const ENTRIES_MAX: usize = 100_000;
 
 /// The maximum number of archives and mails around a file.
-const DEPTH_MAX: usize = 5;
+pub const DEPTH_MAX: usize = 5;
 
 /// The maximum number of cells of a table, or of values of a JSON file.
-const VALUES_MAX: usize = 1_000_000;
+pub const VALUES_MAX: usize = 1_000_000;
 
 /// The maximum length of a name in bytes. A name is copied to everything that it contains.
 const NAME_MAX: usize = 500;

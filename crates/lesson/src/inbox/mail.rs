@@ -15,10 +15,10 @@ use super::markup::Content;
 use super::text::{decode, has_link};
 
 /// The maximum number of parts of a mail.
-const PARTS_MAX: usize = 10_000;
+pub const PARTS_MAX: usize = 10_000;
 
 /// The maximum number of parts around a part.
-const NESTING_MAX: usize = 20;
+pub const NESTING_MAX: usize = 20;
 
 /// The maximum number of lines of a header. Further ones count as the body.
 const HEADER_LINES_MAX: usize = 2_000;

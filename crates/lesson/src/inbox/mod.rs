@@ -31,8 +31,14 @@ pub use self::delivery::Delivery;
 use self::delivery::{Deliveries, Senders, one, senders};
 use self::layout::{Group, Owner};
 pub use self::limits::FILE_MAX;
-use self::limits::{Budget, ENTRIES_MAX, too_large};
+use self::limits::{Budget, too_large};
 use self::mail::Mail;
+
+#[doc(hidden)]
+pub use self::{
+    limits::{DEPTH_MAX, ENTRIES_MAX, UNPACKED_MAX, VALUES_MAX},
+    mail::{NESTING_MAX, PARTS_MAX},
+};
 
 /// Returns the deliveries of a file: at least one. Mails, rows of a CSV file and files of an archive
 /// are read when the iterator reaches them.

@@ -23,13 +23,13 @@ use interleave_scenario::lex::lex;
 use interleave_scenario::units::{TIME_FORM, read_time};
 
 /// The maximum number of actions of a button, and of buttons in a list of moves.
-const PARTS_MAX: usize = 30;
+pub const PARTS_MAX: usize = 30;
 
 /// The maximum number of beats in one step.
-const BEATS_MAX: usize = 20;
+pub const BEATS_MAX: usize = 20;
 
 /// The maximum number of conditions and wrong attempts in one step. It limits the work of a review.
-const CHECKS_MAX: usize = 60;
+pub const CHECKS_MAX: usize = 60;
 /// The keys of those lines.
 const CHECKS: [&str; 7] = ["fact", "choice", "and", "fails when", "wrong", "may change", "may add"];
 

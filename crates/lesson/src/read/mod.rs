@@ -41,6 +41,9 @@ use super::{FullLesson, Lesson, Next};
 use interleave_catalog::{self as catalog, Family};
 use interleave_scenario::diagnostic::nearest;
 
+#[doc(hidden)]
+pub use self::blocks::{BEATS_MAX, CHECKS_MAX, PARTS_MAX};
+
 /// The maximum size of a lesson's file, in bytes. A link holds less.
 pub const BYTES_MAX: usize = 1 << 20;
 
@@ -51,7 +54,8 @@ pub const STEPS_MAX: usize = 500;
 pub const LINES_MAX: usize = 2_000;
 
 /// The maximum number of problems of a file that are reported.
-const PROBLEMS_MAX: usize = 200;
+#[doc(hidden)]
+pub const PROBLEMS_MAX: usize = 200;
 
 /// The keys of the front matter. The first [`NEEDED`] ones must be there.
 const KEYS: &[&str] = &[

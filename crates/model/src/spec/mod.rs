@@ -182,7 +182,8 @@ impl ServiceInfo {
 /// The word for random operations: `random 20`.
 pub const RANDOM: &str = "random";
 /// The largest number of random operations.
-const RANDOM_MAX: u32 = 1_000;
+#[doc(hidden)]
+pub const RANDOM_MAX: u32 = 1_000;
 
 /// How many random operations these words ask for; `None` if they are something else.
 #[inline(never)]

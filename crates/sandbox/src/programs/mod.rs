@@ -20,3 +20,6 @@ pub use {
     tape::{Order, Tape},
     wasi::is_module,
 };
+
+#[doc(hidden)]
+pub use {streams::LINE_BYTES, wasi::FUEL_PER_TURN};

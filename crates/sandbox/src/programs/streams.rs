@@ -7,7 +7,7 @@ use crate::turn::{Effect, Turn};
 use crate::wasm::THREADS;
 
 /// The longest line.
-const LINE_BYTES: usize = 8 * MIB;
+pub const LINE_BYTES: usize = 8 * MIB;
 /// The most that a program may write without waiting in between.
 const BATCH_LINES: usize = 100_000;
 const BATCH_BYTES: usize = 4 * LINE_BYTES;

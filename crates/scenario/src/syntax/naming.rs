@@ -4,13 +4,11 @@
 use super::cursor::{Cursor, Read, find_role, looks_like_node};
 use super::lex::{Lexed, Token};
 use super::spelling::VERBS;
+use crate::limits::MAX_NAME;
 use interleave_model::types::{NodeId, NodeNames};
 use interleave_model::view::writing::caseless;
 use interleave_sim::info::Info;
 use interleave_sim::session::Setup;
-
-/// The longest name, in letters. A card has no room for more.
-const NAME_MAX: usize = 16;
 
 /// Reads `name` and the words after it, which is all that a client can be given.
 /// `given` has the earlier `given` lines.
@@ -30,8 +28,8 @@ pub fn read_name<'a>(
 
     let name = words[1..].join(" ");
     let is_plain = |letter: char| letter.is_alphanumeric() || matches!(letter, '-' | '.');
-    let (fault, expected) = if name.chars().count() > NAME_MAX {
-        ("the name is too long", format!("at most {NAME_MAX} letters"))
+    let (fault, expected) = if name.chars().count() > MAX_NAME {
+        ("the name is too long", format!("at most {MAX_NAME} letters"))
     } else if words.iter().any(|word| word.is_empty() || !word.chars().all(is_plain)) {
         ("the name has other characters than letters, digits, `-` and `.`", "`Alice`".to_string())
     } else if ids.find(&caseless(&name)).is_some()
@@ -68,9 +66,9 @@ pub fn read_target_name<'a>(
     let name = &*token.text.to_ascii_lowercase();
     let is_plain = name.starts_with(char::is_alphabetic)
         && name.chars().all(|letter| letter.is_alphanumeric() || matches!(letter, '-' | '_'));
-    if !is_plain || name.chars().count() > NAME_MAX {
+    if !is_plain || name.chars().count() > MAX_NAME {
         let message = format_args!(
-            "a name begins with a letter, and has at most {NAME_MAX} letters and digits"
+            "a name begins with a letter, and has at most {MAX_NAME} letters and digits"
         );
         return Err(cursor.at(token, message).expected(expected));
     }

@@ -4,6 +4,7 @@ use rust_decimal::Decimal;
 
 use super::typing::Scope;
 use crate::error::Error;
+use crate::limits::MAX_DIGITS;
 use crate::schema::Table;
 use crate::syntax::tree::Column;
 use crate::value::{Type, Value, parse_number};
@@ -43,7 +44,7 @@ pub fn force(value: Value, column: &Column) -> Value {
         Type::Integer { bits, is_unsigned: true } => (0, (1 << bits) - 1, 0),
         Type::Integer { bits, .. } => (-(1 << (bits - 1)), (1 << (bits - 1)) - 1, 0),
         Type::Decimal(Some((digits, scale))) => {
-            let highest = 10_i128.pow(digits.min(28)) - 1;
+            let highest = 10_i128.pow(digits.min(MAX_DIGITS)) - 1;
             (-highest, highest, scale)
         }
         _ => return value,

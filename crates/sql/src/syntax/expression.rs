@@ -4,7 +4,7 @@ use super::lexer::Kind;
 use super::parser::{Parsed, Parser};
 use super::tree::{Aggregate, Arithmetic, Comparison, Expr, Operator};
 use crate::dialect::Dialect;
-use crate::limits::MAX_DEPTH;
+use crate::limits::{MAX_DEPTH, MAX_DIGITS};
 use crate::value::{Value, parse_number};
 
 impl Parser<'_> {
@@ -124,7 +124,10 @@ impl Parser<'_> {
             Kind::Text(text) => Value::Text(text.as_str().into()),
             Kind::Number => match parse_number(token.text) {
                 Some(number) => Value::Number(number),
-                None => return Err(self.expected("a number of up to 28 digits, such as `12.50`")),
+                None => {
+                    let number = format!("a number of up to {MAX_DIGITS} digits, such as `12.50`");
+                    return Err(self.expected(&number));
+                }
             },
             _ => return Ok(None),
         };

@@ -28,6 +28,8 @@ use interleave_sim::protocol::{Answer, Cx, Hosting, Protocol, Request, Servers, 
 use interleave_sim::rng::Rng;
 use interleave_sim::session::Setup;
 
+pub use programs::{FIRST_TOPOLOGY_WAIT, SETUP_WAIT};
+
 /// Real processes never start at the same instant, and programs draw ids and seeds from that.
 const START_SPREAD: Time = 50 * MILLISECOND;
 

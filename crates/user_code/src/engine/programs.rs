@@ -24,6 +24,9 @@ use interleave_sim::protocol::{Answer, INDEFINITE};
 
 const INIT: &str = "init";
 const TOPOLOGY: &str = "topology";
+/// How long a program may take to answer `init` or `topology`, and its first `topology`.
+pub const SETUP_WAIT: Time = 10 * SECOND;
+pub const FIRST_TOPOLOGY_WAIT: Time = 5 * SECOND;
 /// This much fuel takes about as long as an ordinary event. The page has to interpret the module.
 const FUEL_PER_EFFORT: u64 = if cfg!(target_arch = "wasm32") { 4 } else { 200 };
 /// The most characters that an error quotes of a line.
@@ -132,7 +135,7 @@ impl<W: Workload> Host<'_, '_, W> {
 
     /// How long a program has for `init` or `topology`. At its first start, that is as in Maelstrom.
     fn patience(&self, request: &str) -> Time {
-        if request == TOPOLOGY && self.state.lives == 1 { 5 * SECOND } else { 10 * SECOND }
+        if request == TOPOLOGY && self.state.lives == 1 { FIRST_TOPOLOGY_WAIT } else { SETUP_WAIT }
     }
 
     fn go_on_after(&mut self, answered: &str) -> Result<(), String> {

@@ -27,7 +27,7 @@ use interleave_sim::rng::Rng;
 /// The number of settings that all workloads have. Those of a single one follow them.
 const SHARED: usize = Param::INFOS.len();
 /// The longest text in an answer, in bytes. Every value that a scenario can send fits.
-const TEXT_MAX: usize = 1_000;
+pub const TEXT_MAX: usize = 1_000;
 /// The most random operations among which one with an aim is looked for.
 const DRAWS_MAX: usize = 32;
 

@@ -33,6 +33,9 @@ pub mod edn;
 
 use super::expression::Source;
 
+#[doc(hidden)]
+pub use syntax::VALUES_MAX;
+
 /// Returns true if a text is a client history: it contains an event of a client.
 pub fn is_history(text: &str) -> bool {
     // A scenario may use the word in a caption, and a log in a name such as `Server::invoke`.

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 /// The maximum nesting depth of lists and maps.
 const DEPTH_MAX: usize = 200;
 /// The maximum number of values in one outermost list or map, which is in memory as a whole.
-const VALUES_MAX: usize = 4_000_000;
+pub const VALUES_MAX: usize = 4_000_000;
 
 /// The number of bytes that are read in one turn.
 pub(super) const TURN: usize = 1 << 16;

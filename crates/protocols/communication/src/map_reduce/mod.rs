@@ -47,7 +47,9 @@ mod worker;
 use self::coordinator::Coordinator;
 use self::files::Files;
 use self::message::{Msg, Stage, Timer};
-use self::text::{LETTERS_MAX, Text};
+#[doc(hidden)]
+pub use self::text::LETTERS_MAX;
+use self::text::Text;
 use self::worker::Worker;
 use info::{Flaw, Note, Param, Property};
 use interleave_blocks::warnings::unless_longer;

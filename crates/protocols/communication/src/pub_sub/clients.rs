@@ -16,7 +16,7 @@ use interleave_sim::protocol::Cx;
 /// How many unacknowledged messages the publisher holds. It refuses further ones.
 pub const BUFFER_MAX: u64 = 100;
 /// How many filters a subscriber can have.
-const FILTERS_MAX: usize = 8;
+pub const FILTERS_MAX: usize = 8;
 
 const BAD_FILTER: &str = "a wildcard must be a whole level, and # must be the last";
 const TOO_MANY_FILTERS: &str = "a subscriber has at most 8 filters";

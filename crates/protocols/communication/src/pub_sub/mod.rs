@@ -83,6 +83,9 @@ use properties::Checked;
 use publication::{Level, Publication};
 use topics::USUAL_TOPICS;
 
+#[doc(hidden)]
+pub use clients::FILTERS_MAX;
+
 const PUBLISHER: NodeId = NodeId(0);
 const BROKER: NodeId = NodeId(1);
 /// The index of the first subscriber. All further nodes are subscribers too.

@@ -6,7 +6,7 @@ use interleave_blocks::ballot::Ballot;
 use interleave_blocks::sessions::Command;
 
 /// The maximum number of slots that can be given.
-const SLOTS_MAX: usize = 200;
+pub const SLOTS_MAX: usize = 200;
 
 const EXPECTED: &str = "expected `promised B`, `log` with the ballots in which its slots were \
                         accepted (`-`: not at all), or `chosen N`";

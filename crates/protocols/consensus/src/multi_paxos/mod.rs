@@ -106,6 +106,9 @@ use info::{Flaw, Note, Param};
 use ledger::{Proposal, Slot};
 pub use state::State;
 
+#[doc(hidden)]
+pub use given::SLOTS_MAX;
+
 /// The parameters.
 #[derive(Clone, Debug)]
 pub struct MultiPaxos {

@@ -5,7 +5,7 @@ use super::state::{Peer, Role, State};
 use interleave_model::types::NodeId;
 
 /// The longest log that can be given.
-const ENTRIES_MAX: usize = 200;
+pub const ENTRIES_MAX: usize = 200;
 
 /// The highest term that can be given.
 const TERM_MAX: Term = 1_000_000;

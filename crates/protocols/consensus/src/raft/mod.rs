@@ -139,6 +139,9 @@ use replication::BackUp;
 use start::Start;
 pub use state::State;
 
+#[doc(hidden)]
+pub use given::ENTRIES_MAX;
+
 /// The parameters.
 #[derive(Clone, Debug)]
 pub struct Raft {

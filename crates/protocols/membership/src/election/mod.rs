@@ -60,6 +60,10 @@ use interleave_sim::recovery::PROMPT;
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::verdict::Verdicts;
 
+/// The highest number that a `given` line may assign to a server.
+#[doc(hidden)]
+pub const NUMBER_MAX: u32 = 1_000;
+
 /// The parameters.
 #[derive(Clone, Debug)]
 pub struct Election {
@@ -263,10 +267,11 @@ impl Protocol for Election {
 
     fn given(&self, state: &mut State, words: &[&str]) -> Result<(), String> {
         let number = match words {
-            ["number", number] if self.ring => number.parse().ok().filter(|it| *it <= 1_000),
+            ["number", number] if self.ring => number.parse().ok().filter(|it| *it <= NUMBER_MAX),
             _ => None,
         };
-        state.number = number.ok_or("expected `number` and a number up to 1000, in a ring")?;
+        let usage = || format!("expected `number` and a number up to {NUMBER_MAX}, in a ring");
+        state.number = number.ok_or_else(usage)?;
         Ok(())
     }
 

@@ -131,6 +131,9 @@ use interleave_sim::rules::RuleGroup;
 use interleave_sim::session::Setup;
 use interleave_sim::verdict::Verdicts;
 
+#[doc(hidden)]
+pub use crate::hash_ring::{POSITIONS_MAX, SIZE_MAX};
+
 /// The server that decides on the membership.
 const MANAGER: NodeId = NodeId(0);
 

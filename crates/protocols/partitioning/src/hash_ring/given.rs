@@ -11,7 +11,7 @@ const KEYS: &str = "keys";
 const USAGE: &str = "expected `place 30 200` or `keys k1=10 k2=77`";
 
 /// The most positions of a line.
-const POSITIONS_MAX: usize = 64;
+pub const POSITIONS_MAX: usize = 64;
 
 /// What a scenario says about its ring.
 #[derive(Debug, Default)]

@@ -15,6 +15,7 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use given::Given;
+pub use given::POSITIONS_MAX;
 pub(crate) use questions::{HasRing, questions};
 pub(crate) use racks::Racks;
 use scale::{ByNumber, Scale};
@@ -26,7 +27,7 @@ use interleave_model::types::NodeId;
 use interleave_sim::session::Setup;
 
 /// The largest size of a ring.
-pub(crate) const SIZE_MAX: u64 = 1 << 32;
+pub const SIZE_MAX: u64 = 1 << 32;
 /// The size of a ring with given positions, if the scenario states none.
 pub(crate) const DEGREES: u64 = 360;
 

@@ -35,7 +35,9 @@ mod properties;
 mod view;
 
 use self::balancer::Balancer;
-use super::picking::{Policy, WEIGHT_MAX};
+use super::picking::Policy;
+#[doc(hidden)]
+pub use super::picking::WEIGHT_MAX;
 use super::server::{Server, letter};
 use super::users::{USERS, Users};
 use info::{Flaw, Note, Param};

@@ -8,8 +8,8 @@ use interleave_sim::session::Setup;
 pub(super) const TICK: Time = 10 * MILLISECOND;
 
 const NUMBER_MAX: u64 = 1_000_000;
-const NAMES_MAX: usize = 40;
-const LETTERS_MAX: usize = 6;
+pub const NAMES_MAX: usize = 40;
+pub const LETTERS_MAX: usize = 6;
 
 const EXPECTED: &str =
     "expected `events a b c`, `cut b`, `lamport 5`, `vector [1,0,0]`, `increment 2` or `rate 6`";

@@ -74,6 +74,12 @@ use interleave_sim::rules::RuleGroup;
 use interleave_sim::session::Setup;
 use interleave_sim::verdict::Verdicts;
 
+#[doc(hidden)]
+pub use {
+    given::{LETTERS_MAX, NAMES_MAX},
+    questions::EVENTS_MAX,
+};
+
 /// How many events a process keeps for display.
 const SHOWN_MAX: usize = 48;
 

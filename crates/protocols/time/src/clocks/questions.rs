@@ -12,7 +12,7 @@ use interleave_sim::Solution;
 use interleave_sim::protocol::{Question, Situation};
 
 /// The most events of a run about which questions are answered.
-const EVENTS_MAX: u64 = 400;
+pub const EVENTS_MAX: u64 = 400;
 
 pub(super) const QUESTIONS: &[Question<Clocks>] = &[
     Question::new("order", &["EVENT", "EVENT"], "Did {0} happen before {1}?", order),

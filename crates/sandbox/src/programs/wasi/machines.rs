@@ -14,7 +14,7 @@ use std::task::{Context, Poll, Waker};
 use super::runtime::{Module, Shared};
 use super::system::System;
 use crate::history::Step;
-use crate::limits::MIB;
+use crate::limits::{MIB, MODULE_MIB, MODULES_MIB};
 use crate::programs::executable::{Executable, Launch, WAKE};
 use crate::turn::{Clocks, Effect, Turn};
 
@@ -95,7 +95,7 @@ impl Wasi {
         idle.drain(..(idle.len() + 1).saturating_sub(launch.nodes + SPARE_MACHINES));
 
         let system = Shared::new(System::new(launch, self.is_go));
-        let memory_bytes = (1_024 / launch.nodes).clamp(32, 256) * MIB;
+        let memory_bytes = (MODULES_MIB / launch.nodes).clamp(32, MODULE_MIB) * MIB;
         let task = Box::pin(self.module.clone().run(system.clone(), memory_bytes));
         let mut machine = Machine { system, task: Some(task), counted: 0 };
         let mut past = Vec::from_iter(successors(last, |step| step.previous.as_ref()));

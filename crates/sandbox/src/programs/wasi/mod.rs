@@ -17,6 +17,7 @@ use crate::limits::MIB;
 use crate::wasm::meter;
 use machines::Wasi;
 pub use machines::memory_bytes;
+pub use runtime::FUEL_PER_TURN;
 use runtime::Module;
 
 /// The largest file.

@@ -19,7 +19,7 @@ use crate::limits::MIB;
 use crate::wasm::{FUEL, Metered, PAGE_BYTES, PAGES, SPARE_PAGES, STACK, THREADS};
 
 /// What a module may compute without waiting. Go collects its garbage within that too.
-const FUEL_PER_TURN: i32 = 50_000_000;
+pub const FUEL_PER_TURN: i32 = 50_000_000;
 /// A system call costs this, and a unit for so many of its bytes.
 const FUEL_PER_CALL: u64 = 50;
 const BYTES_PER_FUEL: u64 = 16;

@@ -17,3 +17,6 @@ pub use trace::{Phase, Remark, RequestTrace, Row, Share};
 pub use tracer::Tracer;
 #[doc(hidden)]
 pub use words::duration;
+
+#[doc(hidden)]
+pub use tracer::MOST_EVENTS;

@@ -10,7 +10,7 @@ use interleave_model::types::{NodeId, SECOND, Span, Time};
 /// A request is followed at least this long, also beyond the end of its scenario.
 const LEAST: Time = 10 * SECOND;
 /// It is followed for at most so many events of the run. A message can lie in a broker for ever.
-const MOST_EVENTS: u64 = 5_000_000;
+pub const MOST_EVENTS: u64 = 5_000_000;
 /// The node at which requests arrive.
 const USERS: NodeId = NodeId(0);
 

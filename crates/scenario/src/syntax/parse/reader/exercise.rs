@@ -1,12 +1,11 @@
 //! The lines `exercise` and `ask …`, which say how a run is shown and never change it.
 
 use super::{Reader, too_many};
+use crate::limits::MAX_QUESTIONS;
 use crate::syntax::action::ActionContext;
 use crate::syntax::cursor::{Cursor, Read};
 use crate::syntax::question::read_question;
 use interleave_sim::session::Setup;
-
-const QUESTIONS_MAX: usize = 12;
 
 impl Reader {
     pub(super) fn exercise(&mut self, cursor: &mut Cursor<'_>, known: ActionContext) -> Read<()> {
@@ -18,8 +17,8 @@ impl Reader {
         }
         let asked = self.asked.get_or_insert_default();
         if first.text == "ask" {
-            if asked.len() == QUESTIONS_MAX {
-                return Err(too_many(cursor, "`ask` lines", QUESTIONS_MAX));
+            if asked.len() == MAX_QUESTIONS {
+                return Err(too_many(cursor, "`ask` lines", MAX_QUESTIONS));
             }
             asked.push(read_question(cursor, known.entry, &[])?);
         }
