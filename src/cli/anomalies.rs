@@ -15,16 +15,16 @@ const EXAMPLES: &str = "\
 Example:
   interleave anomalies mvcc --seeds 20";
 
-/// Runs a protocol to find the anomalies that each isolation level allows
+/// Find the anomalies that each isolation level of a protocol allows
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
-    /// A protocol: one with isolation levels
+    /// A protocol: it must have isolation levels, as `mvcc` does
     protocol: String,
-    /// The number of runs at each level
+    /// The number of random runs at each level
     #[arg(long, value_name = "N", value_parser = values::positive, default_value_t = SEEDS)]
     seeds: u64,
-    /// Print JSON
+    /// Print the result as JSON
     #[arg(long)]
     json: bool,
 }

@@ -19,14 +19,14 @@ Examples:
   interleave check my-lesson.md
   interleave check homework/ --json";
 
-/// Checks the properties and expectations of scenarios, and the claims of lessons
+/// Check the properties and expectations of scenarios, lessons or courses
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
-    /// A scenario, a lesson, a course or a folder: of a folder, every such file in it or below it
+    /// A scenario, a lesson, a course or a folder: folders are searched recursively
     #[arg(value_name = "SCENARIO|DIR", required = true)]
     scenarios: Vec<String>,
-    /// Print JSON
+    /// Print the result as JSON
     #[arg(long)]
     json: bool,
 }

@@ -15,7 +15,7 @@ Examples:
   interleave completions zsh > _interleave
   interleave completions fish > interleave.fish";
 
-/// Prints a script with which a shell completes commands, options and protocols
+/// Print a completion script for a shell
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {

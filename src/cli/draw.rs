@@ -32,22 +32,23 @@ Examples:
   interleave draw ping-first --from 100ms --at 110ms --output ping.gif
   interleave draw who-is-in-charge --step 2 --output timeouts.png";
 
-/// Draws a moment of a scenario as a picture, or a span of time as an animation
+/// Draw a scenario as a picture or an animation
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
     #[arg(help = values::SCENARIO)]
     scenario: String,
-    /// The moment, or the end of an animation [default: the link's, or the scenario's poster]
+    /// The time to draw, such as `1.5s`, or the end of an animation [default: the time in the link,
+    /// or else a moment that shows the scenario well]
     #[arg(long, value_name = "T", value_parser = units::read_time)]
     at: Option<Time>,
-    /// The width in pixels; a .png has twice as many
+    /// The width in pixels. A PNG file has twice this resolution
     #[arg(long, value_name = "W", value_parser = values::positive, default_value_t = SIZE.0)]
     width: u64,
     /// The height in pixels
     #[arg(long, value_name = "H", value_parser = values::positive, default_value_t = SIZE.1)]
     height: u64,
-    /// The colours
+    /// The colour theme
     #[arg(
         long,
         value_name = "light|dark|print",
@@ -55,26 +56,27 @@ pub struct Options {
         hide_possible_values = true
     )]
     theme: ThemeName,
-    /// Draw one picture: `graph`, `rows`, `spacetime` or the title of a picture
+    /// Draw only one view: `graph`, `rows`, `spacetime`, or the title of another picture of the
+    /// system
     #[arg(long, value_name = "PICTURE")]
     only: Option<String>,
-    /// Draw this step of a lesson, whose file, link or id stands in place of the scenario
+    /// Draw step N of a lesson. Give the file, link or id of the lesson as SCENARIO
     #[arg(long, value_name = "N", value_parser = values::positive, conflicts_with_all = ["at", "from", "only"])]
     step: Option<u64>,
-    /// Draw the end of this beat of the step, counted from 1
+    /// Draw the end of this beat of the step. Beats are numbered from 1
     #[arg(long, requires = "step", conflicts_with = "answered", value_name = "NUMBER",
         value_parser = clap::value_parser!(u16).range(1..))]
     beat: Option<u16>,
-    /// Draw the step with its prediction decided, or its exercise solved
+    /// Draw the step after its prediction is answered or its exercise is solved
     #[arg(long, requires = "step")]
     answered: bool,
-    /// The start of an animation
+    /// The start time of an animation
     #[arg(long, value_name = "T", value_parser = units::read_time)]
     from: Option<Time>,
-    /// The address of the laboratory, for the link that the file contains
+    /// The address of your site. The file contains a link that opens the scenario there
     #[arg(long, value_name = "URL")]
     url: Option<String>,
-    /// The file to write [default: SVG on standard output]
+    /// The file to write. A `.gif` file is an animation [default: SVG on standard output]
     #[arg(long, value_name = "FILE.svg|.png|.gif")]
     pub output: Option<String>,
 }

@@ -26,37 +26,37 @@ const EXAMPLES: &str = "\
 Example:
   interleave explore ping-first --timeouts 2 --crashes 0";
 
-/// Searches every order of events within bounds, and prints the shortest violation as a scenario
+/// Try every order of events within bounds, and print the shortest violation
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
     #[arg(help = values::SCENARIO)]
     scenario: String,
-    /// Stop after this many steps
+    /// The maximum number of steps in a run [default: no limit]
     #[arg(long, value_name = "N", value_parser = values::positive)]
     depth: Option<u64>,
-    /// Stop after this many distinct states
+    /// Give up after this many distinct states
     #[arg(long, value_name = "N", value_parser = values::positive, default_value_t = STATES)]
     states: u64,
-    /// The most timeouts of servers in a run
+    /// The maximum number of server timeouts in a run. A late message counts as a timeout
     #[arg(long, value_name = "N", value_parser = values::number, default_value_t = Bounds::default().timeouts.into())]
     timeouts: u64,
-    /// The most timeouts of clients, which then ask again
+    /// The maximum number of client timeouts in a run. A client retries after each timeout
     #[arg(long, value_name = "N", value_parser = values::number, default_value_t = Bounds::default().retries.into())]
     retries: u64,
-    /// The most crashes
+    /// The maximum number of crashes in a run. A crashed server may restart at any time
     #[arg(long, value_name = "N", value_parser = values::number, default_value_t = Bounds::default().crashes.into())]
     crashes: u64,
-    /// The most lost messages
+    /// The maximum number of lost messages in a run
     #[arg(long, value_name = "N", value_parser = values::number, default_value_t = Bounds::default().losses.into())]
     losses: u64,
-    /// The most duplicated messages
+    /// The maximum number of duplicated messages in a run
     #[arg(long, value_name = "N", value_parser = values::number, default_value_t = Bounds::default().duplicates.into())]
     duplicates: u64,
     /// Also find states from which the cluster cannot recover
     #[arg(long)]
     progress: bool,
-    /// Print JSON
+    /// Print the result as JSON
     #[arg(long)]
     json: bool,
 }

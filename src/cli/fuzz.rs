@@ -47,7 +47,7 @@ Examples:
   interleave fuzz ping --flaw answer_unasked > found.scenario
   interleave fuzz own_broadcast --faults none,messages --seeds 5";
 
-/// Injects random faults, and prints a violation as a minimal scenario
+/// Inject random faults, and print a violation as a minimal scenario
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
@@ -55,26 +55,28 @@ pub struct Options {
     #[arg(value_name = "PROTOCOL|all")]
     protocol: String,
     #[arg(long, value_name = "N", value_parser = values::positive, help = format!(
-        "The number of runs of each protocol [default: {}; with --long or --progress, {}; \
-         of your own code, {} for each kind of fault]",
+        "The number of runs for each protocol [default: {}; {} with `--long` or `--progress`; \
+         {} for each kind of fault with your own code]",
         fuzz::SEEDS,
         fuzz::LONG_SEEDS,
         user_code::RUNS,
     ))]
     seeds: Option<u64>,
-    /// The first seed
+    /// The seed of the first run
     #[arg(long, value_name = "S", value_parser = values::number, default_value_t = 0)]
     first: u64,
-    /// Leave out a rule of the protocol; `list PROTOCOL` names the flaws
+    /// Switch on a flaw, which breaks one rule of the protocol. `interleave list PROTOCOL` lists
+    /// the flaws
     #[arg(long, value_name = "F")]
     flaw: Option<String>,
-    /// Give each run 1,000 requests or more, and keep a node away for most of them
+    /// Use long runs of at least 1,000 requests, during most of which one node is unavailable
     #[arg(long)]
     long: bool,
-    /// Only check progress: no trouble without faults, and recovery while requests continue
+    /// Check only progress: the protocol must work without faults, and must recover from faults
+    /// while requests continue
     #[arg(long, conflicts_with_all = ["long", "flaw"])]
     progress: bool,
-    /// Print JSON
+    /// Print the result as JSON
     #[arg(long)]
     json: bool,
     #[command(flatten)]

@@ -21,11 +21,13 @@ use crate::{interrupt, protocols};
 #[command(next_help_heading = "Your own code")]
 #[group(id = "own_code")]
 pub struct Options {
-    /// A JavaScript file, in place of the code of the scenario or of the workload's example
+    /// Test this JavaScript file instead of the scenario's code or the workload's example
     #[arg(long, value_name = "FILE")]
     code: Option<String>,
-    /// The kinds of fault in their order: none, messages, partitions, crashes, clocks, disks; timed
-    /// (the others, timed to messages) and five (the same with five nodes) [default: all but disks]
+    /// The kinds of fault to try, in order and separated by commas: `none`, `messages`,
+    /// `partitions`, `crashes`, `clocks`, `disks`, `timed` or `five`. With `timed`, an adversary
+    /// times the other faults to the messages. `five` does the same with at least five nodes
+    /// [default: all but `disks`]
     #[arg(long, value_name = "KINDS", value_delimiter = ',', value_parser = stage)]
     faults: Vec<Stage>,
 }

@@ -19,29 +19,30 @@ Examples:
   interleave grade my-course.md submissions.zip > grades.csv
   interleave grade build-a-broadcast homework/ --first 7000 > grades.csv";
 
-/// Replays the result links of students against a lesson or a course, and prints their scores as CSV
+/// Grade students' result links for a lesson or a course, and print CSV
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
-    /// The lesson or the course: a file, a link, or the id of one of our lessons
+    /// The lesson or the course: a file, a link, or the id of a built-in lesson
     lesson: String,
-    /// A file with result links (text, mails, CSV, JSON or zip), a folder of such files, a link, or
-    /// `-` for standard input
+    /// A file with result links: text, mail, CSV, JSON or zip. You can also give a folder, a link,
+    /// or `-` for standard input
     #[arg(value_name = "FILE|DIR", required = true)]
     files: Vec<String>,
-    /// Tests code with the seeds from this one on, in place of those of each task
+    /// Test code with the seeds that start at SEED, instead of each task's own seeds
     #[arg(long, value_name = "SEED")]
     first: Option<u64>,
-    /// The last columns of the table
+    /// Which columns identify a student
     #[arg(long, value_name = "WHICH", default_value = "standard")]
     columns: ColumnsName,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
 enum ColumnsName {
-    /// End with `remark`, and take no name from an export, as version 0.1.0 did
+    /// Print the table of version 0.1.0, which ends with `remark` and ignores names in a platform's
+    /// export
     Plain,
-    /// Add `identity` if an export names students
+    /// Add `identity` if a platform's export names the students
     Standard,
     /// Always add `identity` and `platform_id`
     Ids,

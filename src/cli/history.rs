@@ -27,31 +27,34 @@ use crate::scenario::units;
 use crate::spec::Consistency;
 
 /// Recordings may be longer than simulated histories: this takes some seconds for each key at worst.
-const LIMITS: Limits = Limits { states: 20_000_000 };
+pub const LIMITS: Limits = Limits { states: 20_000_000 };
 /// The maximum size of a file.
-const MAX_BYTES: usize = 256 << 20;
+pub const MAX_BYTES: usize = 256 << 20;
 /// The memory for a file and its calls, and the memory for these together with the check.
-const READING_MEMORY: usize = 1 << 30;
-const CHECKING_MEMORY: usize = 3 << 29;
+pub const READING_MEMORY: usize = 1 << 30;
+pub const CHECKING_MEMORY: usize = 3 << 29;
 
 const EXAMPLES: &str = "\
 Examples:
   interleave history history.edn
   interleave history history.edn --promise sequential --initial 0 --timeout 60s";
 
-/// Checks histories of Jepsen, Maelstrom, Elle or Porcupine against a consistency model
+/// Check a Jepsen, Maelstrom, Elle or Porcupine history for consistency
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
     /// A recorded history: a file, or `-` for standard input
     file: String,
-    /// The model to check, such as `causal` [default: linearizable; for transactions, serializable]
+    /// The consistency model to check, such as `sequential`, `causal` or `snapshot_isolation`
+    /// [default: `linearizable` for registers, `serializable` for transactions, `eventual` for
+    /// other workloads]
     #[arg(long, value_name = "LEVEL")]
     promise: Option<String>,
-    /// The value that all keys, or one, had before the test
+    /// The initial value of all keys, or of one key. Can be repeated [default: nil]
     #[arg(long, value_name = "[KEY=]VALUE")]
     initial: Vec<String>,
-    /// What a failed compare-and-set means
+    /// How to read a failed compare-and-set. With `no-effect`, it says nothing about the value.
+    /// With `mismatch`, it found a different value, as in Porcupine
     #[arg(
         long,
         value_name = "no-effect|mismatch",
@@ -59,13 +62,14 @@ pub struct Options {
         hide_possible_values = true
     )]
     failed_cas: FailedCas,
-    /// The service that the operations belong to, such as `key-value` [default: by the operations]
+    /// The kind of service, `key_value` or `consensus` [default: detected from the operations]
     #[arg(long, value_name = "SERVICE")]
     service: Option<String>,
-    /// Give up after this time, as undecided; a number alone means seconds
+    /// Stop after this time, such as `60s`. Without a verdict by then, the result is undecided. A
+    /// plain number means seconds
     #[arg(long, value_name = "T", value_parser = read_timeout)]
     timeout: Option<Duration>,
-    /// Print JSON
+    /// Print a JSON list with an object for each history
     #[arg(long)]
     json: bool,
 }

@@ -11,9 +11,9 @@ use crate::formats::{LogLimits, matcher};
 use crate::scenario::encoding::decode_lossy;
 
 /// The maximum size of all files together.
-const MAX_BYTES: usize = 128 << 20;
+pub const MAX_BYTES: usize = 128 << 20;
 /// The command line draws nothing, so it takes larger logs than the page.
-const LIMITS: LogLimits = LogLimits { events: 500_000, hosts: 256, clock_entries: 32_000_000 };
+pub const LIMITS: LogLimits = LogLimits { events: 500_000, hosts: 256, clock_entries: 32_000_000 };
 /// The maximum number of characters of a line that a remark quotes.
 const QUOTED_MAX: usize = 60;
 
@@ -22,23 +22,24 @@ Examples:
   interleave run ping-first --shiviz > ping.log
   interleave import ping.log --trace";
 
-/// Reads a log with vector clocks, in ShiViz or GoVector format, and checks it
+/// Check a log with vector clocks in ShiViz or GoVector format
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
     /// A log: one file, a file for each process, or `-` for standard input
     #[arg(value_name = "LOG", required = true)]
     logs: Vec<String>,
-    /// A regular expression for an event, with the groups `host`, `clock` and `event`
+    /// A regular expression that matches an event, with the named groups `host`, `clock` and
+    /// `event` [default: detected from the log]
     #[arg(long, value_name = "E")]
     expression: Option<String>,
-    /// A regular expression for the line between two executions
+    /// A regular expression that matches the line between two executions
     #[arg(long, value_name = "D")]
     delimiter: Option<String>,
     /// Print every event
     #[arg(long)]
     trace: bool,
-    /// Print JSON
+    /// Print the result as JSON
     #[arg(long)]
     json: bool,
 }

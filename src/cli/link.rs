@@ -13,26 +13,28 @@ use crate::scenario::units;
 use crate::types::{Span, Time};
 
 const LINK_EXAMPLES: &str = "\
-Without `--url`, the link starts with `#`: append it to the address of the page.
-Given the link of a lesson or a course, and no `--url`, this prints its file, as `open` does.
+Without `--url`, the link starts with `#`. Append it to the address of your site.
+If you give the link of a lesson or a course without `--url`, the command prints the file instead.
+The command does not test the code tasks of a lesson. Use `interleave check` for that.
 
 Examples:
   interleave link ping-first --at 100ms
   interleave link my-lesson.md --url https://example.org/lab/";
 
-/// Packs a scenario, a lesson or a course into a link
+/// Pack a scenario, a lesson or a course into a link
 #[derive(Args)]
 #[command(after_help = LINK_EXAMPLES)]
 pub struct LinkOptions {
-    /// A scenario, a lesson or a course: a file, `-` for standard input, a link, or a name from `list`
+    /// A scenario, a lesson or a course: a file, `-` for standard input, a link, or a name from
+    /// `interleave list`
     scenario: String,
-    /// Open the run at this time, such as `1.5s`
+    /// Make the link open the run at this time, such as `1.5s`
     #[arg(long, value_name = "T", value_parser = units::read_time)]
     at: Option<Time>,
-    /// The public address of the site, with which the link begins
+    /// The address of your site, which becomes the start of the link
     #[arg(long, value_parser = read_url)]
     url: Option<String>,
-    /// Print JSON
+    /// Print the result as JSON
     #[arg(long)]
     json: bool,
 }
@@ -41,13 +43,13 @@ const OPEN_EXAMPLES: &str = "\
 Example:
   interleave open 'https://example.org/lab/#/g/ping-first'";
 
-/// Prints the scenario, the lesson or the course that a link leads to
+/// Print the scenario, lesson or course that a link leads to
 #[derive(Args)]
 #[command(after_help = OPEN_EXAMPLES)]
 pub struct OpenOptions {
-    /// A link: also a file or a picture that contains one, or `-` for standard input
+    /// A link: the link itself, a file or picture that contains it, or `-` for standard input
     link: String,
-    /// Print JSON
+    /// Print the result as JSON
     #[arg(long)]
     json: bool,
 }

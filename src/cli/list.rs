@@ -17,14 +17,14 @@ Examples:
   interleave list ping
   interleave list --json";
 
-/// Lists the protocols and the library, or all that a scenario can say about one protocol
+/// List the protocols and built-in scenarios, or describe one protocol
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
-    /// A protocol: shows its parameters with defaults and bounds, commands, operations, roles,
-    /// fields, messages, timers, properties, flaws and scenarios
+    /// The protocol to describe. Prints its parameters, commands, operations, roles, fields,
+    /// messages, timers, properties, flaws and scenarios
     protocol: Option<String>,
-    /// Print JSON, with all of that for each protocol
+    /// Print JSON. Without PROTOCOL, the output describes every protocol in full
     #[arg(long)]
     json: bool,
 }

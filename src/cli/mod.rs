@@ -1,7 +1,7 @@
 //! The command line: a file for each command, with its options and its examples.
 //!
 //! Exit code 0: success; 1: a check failed, with a reason on each line; 2: the input is wrong, with
-//! a line on standard error for each error; 3: undecided. `docs/reference/command-line.md` is the manual.
+//! a line on standard error for each error; 3: undecided. See `docs/reference/command-line.md`.
 
 mod anomalies;
 mod bench;
@@ -18,6 +18,8 @@ mod history;
 mod import;
 mod input;
 mod lesson;
+#[doc(hidden)]
+pub mod limits;
 mod link;
 mod list;
 mod output;
@@ -49,11 +51,15 @@ use output::{Out, remark};
 pub use crate::formats::jepsen::recording;
 
 const NOTES: &str = "\
-SCENARIO is a file, `-` for standard input, the name of a scenario of the library, or a link.
-`interleave help COMMAND` shows the options of a command, with examples.
+Run `interleave help COMMAND` for the options of a command, with examples.
 
-Exit: 0 success; 1 a check failed (one reason per line); 2 invalid input (see standard error);
-3 undecided; 141 the output was closed before a check had its result.";
+Exit codes:
+  0    Success
+  1    A check failed
+  2    The input is invalid
+  3    A check could not decide within its limits
+  130  Interrupted by Ctrl-C
+  141  The output was closed before a check finished";
 
 /// Interleave: a laboratory for distributed systems.
 #[derive(Parser)]
@@ -123,8 +129,9 @@ pub fn main() -> ExitCode {
     }
 }
 
-/// All commands with their options.
-fn grammar() -> clap::Command {
+/// All commands with their options. A test writes `docs/reference/commands.md` from them.
+#[doc(hidden)]
+pub fn grammar() -> clap::Command {
     Command::command().mut_subcommands(usage::with_conventions)
 }
 

@@ -31,10 +31,12 @@ const LEGEND: [&str; 5] = [
 ];
 
 const EXAMPLES: &str = "\
+The table shows how many keys move, how evenly keys are spread, and what each method costs.
+
 Example:
   interleave placement --keys 10000 --servers 10";
 
-/// Compares consistent hashing with its alternatives: keys moved, balance and cost
+/// Compare consistent hashing with other ways to place keys on servers
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
@@ -44,7 +46,7 @@ pub struct Options {
     /// The number of servers
     #[arg(long, value_name = "N", value_parser = values::positive, default_value_t = SERVERS)]
     servers: u64,
-    /// Print JSON
+    /// Print the result as JSON
     #[arg(long)]
     json: bool,
 }

@@ -19,12 +19,15 @@ use crate::types::{Span, Time};
 use crate::view;
 
 const EXAMPLES: &str = "\
+The summary has the captions, any load metrics, the number of steps, the virtual time and a digest.
+The digest is a hash that identifies the run.
+
 Examples:
   interleave run ping-first --trace
   interleave run ping-first --mermaid --from 100ms --until 300ms
   interleave run balancing-first --csv";
 
-/// Runs a scenario and prints its steps, virtual time, digest and the figures of its load, or exports the run
+/// Run a scenario and print a summary, or export its events
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
@@ -33,25 +36,25 @@ pub struct Options {
     /// Print every event
     #[arg(long)]
     trace: bool,
-    /// Run up to this time, such as `1.5s`, instead of the scenario's end
+    /// Run until this time, such as `1.5s`, instead of the scenario's end
     #[arg(long, value_name = "T", value_parser = units::read_time)]
     until: Option<Time>,
-    /// Print JSON
+    /// Print the result as JSON
     #[arg(long)]
     json: bool,
     /// Export a log for ShiViz
     #[arg(long)]
     shiviz: bool,
-    /// Export a line of JSON for each event
+    /// Export the events as JSON lines
     #[arg(long)]
     jsonl: bool,
     /// Export a Mermaid sequence diagram
     #[arg(long)]
     mermaid: bool,
-    /// Export the metrics of the load as CSV, with a row for each second
+    /// Export the load metrics as CSV, with a row for each second
     #[arg(long)]
     csv: bool,
-    /// Export only the events from this time on
+    /// Export only the events from this time on. Needs `--shiviz`, `--jsonl` or `--mermaid`
     #[arg(long, value_name = "T", value_parser = units::read_time)]
     from: Option<Time>,
 }

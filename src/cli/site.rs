@@ -13,14 +13,14 @@ const EXAMPLES: &str = "\
 Example:
   interleave site dist --url https://example.org/lab/";
 
-/// Writes the static pages into a built page; the build runs this
+/// Add the static pages to a built site (used by the build)
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
-    /// The folder of the built page
+    /// The folder of the built site
     #[arg(value_name = "DIR")]
     folder: PathBuf,
-    /// The address at which it will be served, for link previews and the site map
+    /// The public address of the site, for link previews and the site map
     #[arg(long)]
     url: Option<String>,
 }

@@ -13,39 +13,40 @@ use super::{Out, Verdict, input};
 use crate::scenario::encoding;
 
 const EXAMPLES: &str = "\
-A comment such as `-- T1`, at the end of a line or above a block, names the session. The statements
-before the first one are the set-up.
+A comment such as `-- T1` names the session of a statement. Put it at the end of a line or above a
+block. The statements before the first such comment set up the tables.
 
 Examples:
   interleave sql sessions.sql --database mysql
   interleave sql sessions.sql --database postgres --level serializable --json
   interleave sql sessions.sql --database mysql --elsewhere";
 
-/// Runs concurrent SQL sessions as PostgreSQL or MySQL would
+/// Run concurrent SQL sessions as PostgreSQL or MySQL would
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
-    /// A file of SQL, or `-` for standard input
+    /// A file: the SQL statements of all sessions, or `-` for standard input
     file: String,
-    /// The database
+    /// The database to simulate
     #[arg(long, value_name = "NAME", value_parser = one_of(&Dialect::ALL, Dialect::id))]
     database: Dialect,
-    /// The level of transactions that choose none; otherwise the database's default
+    /// The isolation level of transactions that do not set their own. Without this option, the
+    /// database's default applies
     #[arg(long, value_name = "LEVEL", value_parser = one_of(&Level::ALL, Level::id))]
     level: Option<Level>,
-    /// Print JSON
+    /// Print the result as JSON
     #[arg(long, group = "output")]
     json: bool,
-    /// Print the outcome for each database and level
+    /// Compare the outcomes for all databases and isolation levels
     #[arg(long, group = "output")]
     elsewhere: bool,
-    /// Try every order, and fail if one has a deadlock or an anomaly
+    /// Try every interleaving of the sessions, and fail on a deadlock or an anomaly
     #[arg(long, group = "output")]
     pub every_order: bool,
-    /// Print a shell script that repeats the run on a real server
+    /// Print a Bash script that repeats the run on a real server
     #[arg(long, group = "output")]
     export: bool,
-    /// Print the run as a scenario, for `link` and `draw`
+    /// Print the run as a scenario, for `interleave link` and `interleave draw`
     #[arg(long, group = "output")]
     scenario: bool,
 }

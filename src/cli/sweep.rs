@@ -18,28 +18,32 @@ Examples:
   interleave sweep balancing-hot-key --over rate=50..250:100 --over nodes=5,7 --plot p99.svg
   interleave sweep balancing-first --over policy=random,two_choices --figure mean --csv";
 
-/// Runs a scenario over values of its rate or parameters and over several seeds, and compares what users get
+/// Run a scenario with different rates or parameters, and compare the results
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
     #[arg(help = values::SCENARIO)]
     scenario: String,
-    /// `rate`, `nodes`, `clients`, a parameter, or a setting of a design's part as in `App.replicas`, with values such as `3,5` or `100..500:100`; can be repeated
+    /// A setting and its values, such as `nodes=3,5` or `rate=100..500:100` (from 100 to 500 in
+    /// steps of 100). The setting is `rate`, `nodes`, `clients`, a parameter of the protocol, or a
+    /// setting of a design such as `App.replicas`. Can be repeated
     #[arg(long, value_name = "SETTING=VALUES")]
     over: Vec<String>,
-    /// The number of seeds for each combination of values
+    /// The number of runs for each combination of values, each with a different seed
     #[arg(long, value_name = "N", value_parser = values::positive, default_value_t = 5)]
     seeds: u64,
-    /// What to plot: `answered`, `errors`, `mean`, `p50`, `p99`, `max`, `busy`, `lost` or `backlog`
+    /// The metric to plot: `answered` (requests per second), `errors` (per cent), a latency
+    /// (`mean`, `p50`, `p99` or `max`), `busy` (utilization of the busiest server), `lost`
+    /// (messages dropped at full queues per second) or `backlog` (longest wait for bandwidth)
     #[arg(long, value_name = "NAME", default_value = "p99")]
     figure: String,
-    /// Also draw that figure against the first setting
+    /// Also write a plot of the metric. The first `--over` setting is the horizontal axis
     #[arg(long, value_name = "FILE.svg|.png")]
     pub plot: Option<String>,
     /// Print CSV, with a row for each run
     #[arg(long)]
     csv: bool,
-    /// Print JSON
+    /// Print JSON with the result of each run
     #[arg(long)]
     json: bool,
 }

@@ -20,31 +20,35 @@ Examples:
   interleave trace design-start-web-app --request typical --at 2s --json
   interleave trace design-start-web-app --request 120 --output request.svg";
 
-/// Shows one request of a design: the parts that it visited, and what it waited for
+/// Show the path of one request through a design, and where it waited
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
     #[arg(help = values::SCENARIO)]
     scenario: String,
-    /// `slowest`, `typical`, a percentile such as `p99`, the last `failed` or `stale` one, the `latest` to arrive, or a number
+    /// The request to show: `slowest`, `typical` (median latency), a percentile such as `p99`,
+    /// `failed` (the last failure), `stale` (the last stale read), `latest`, or the number of a
+    /// request
     #[arg(long, value_name = "WHICH", value_parser = read_pick, default_value = "slowest")]
     request: Pick,
-    /// Choose among the requests up to this time [default: the link's, or the end]
+    /// Consider only the requests up to this time [default: the time in the link, or else the end
+    /// of the run]
     #[arg(long, value_name = "T", value_parser = units::read_time)]
     at: Option<Time>,
-    /// Of two runs side by side, choose in the second; both are shown
+    /// If the scenario compares two runs, pick the request in the second run. Both runs are still
+    /// shown
     #[arg(long)]
     second: bool,
-    /// Print JSON
+    /// Print the result as JSON
     #[arg(long)]
     json: bool,
-    /// Also write a picture
+    /// Also write a picture of the trace to this file
     #[arg(long, value_name = "FILE.svg|.png")]
     pub output: Option<String>,
     /// The width of the picture in pixels
     #[arg(long, value_name = "W", value_parser = values::positive, default_value_t = 720, requires = "output")]
     width: u64,
-    /// Its colours
+    /// The colour theme of the picture
     #[arg(
         long,
         value_name = "light|dark|print",

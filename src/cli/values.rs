@@ -4,8 +4,8 @@ use crate::protocols::{self, Entry};
 use crate::scenario::diagnostic::{nearest, one_of, quote};
 
 /// The help for an argument that names a scenario.
-pub const SCENARIO: &str = "A scenario: a file, `-` for standard input, a name from `list`, a \
-                            link, or a picture from `draw`";
+pub const SCENARIO: &str = "A scenario: a file, `-` for standard input, a name from `interleave \
+                            list`, a link, or a picture from `interleave draw`";
 
 /// Parses a whole number.
 pub fn number(word: &str) -> Result<u64, &'static str> {

@@ -19,6 +19,6 @@ pub use driver::{Tested, on_virtual_clock, replay};
 pub use plan::{Fault, Plan, Program};
 pub use real_time::in_real_time;
 pub use remarks::LastLines;
-pub use report::{Echo, Story, html};
+pub use report::{DOTS, Echo, FOLDS, LOG_LINES, ROWS, Story, html};
 pub use smaller::smaller;
 pub use verdict::{Judgement, Tally};

@@ -32,19 +32,19 @@ Examples:
   interleave bench ping --events 1000
   interleave bench ping --growth";
 
-/// Measures events per second, with and without property checks
+/// Measure simulated events per second, with and without property checks
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
-    #[arg(help = format!("A protocol [default: {PROTOCOL}; with --growth, all]"))]
+    #[arg(help = format!("The protocol to measure [default: {PROTOCOL}, or all with `--growth`]"))]
     protocol: Option<String>,
     #[arg(long, value_name = "N", value_parser = values::positive)]
-    #[arg(help = format!("The number of events of a measurement [default: {EVENTS}]"))]
+    #[arg(help = format!("The number of events in each measurement [default: {EVENTS}]"))]
     events: Option<u64>,
-    /// Compare the time and memory of 10,000 requests with those of 1,000
+    /// Compare the time and memory for 10,000 requests with those for 1,000
     #[arg(long)]
     growth: bool,
-    /// Print JSON
+    /// Print the result as JSON
     #[arg(long)]
     json: bool,
 }

@@ -16,22 +16,23 @@ use interleave_analysis::resilience::{
 };
 
 const EXAMPLES: &str = "\
-Exit: 1 if the goals hold at no rate, or not at the required one; 3 if that rate is too high to try.
+The output also names the bottleneck. The exit code is 1 if the goals fail at every rate, or at the
+required rate. It is 3 if the required rate is too high to simulate.
 
 Examples:
   interleave breaking-point design-start-web-app --estimate
   interleave breaking-point design-start-payments --require 150 --json";
 
-/// Searches the highest rate at which a scenario keeps its goals for long, and names what saturates
+/// Find the highest request rate at which a scenario meets its goals
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
     #[command(flatten)]
     common: Common,
-    /// Fail unless the goals hold at so many requests a second
+    /// Fail unless the goals hold at this many requests per second
     #[arg(long, value_name = "RATE", value_parser = rate)]
     require: Option<u32>,
-    /// Give only the first estimate, from short runs with one seed
+    /// Stop after a quick estimate from short runs with one seed
     #[arg(long)]
     estimate: bool,
 }

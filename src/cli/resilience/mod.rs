@@ -14,13 +14,13 @@ use interleave_analysis::resilience::{Question, Request, Standing, Study};
 struct Common {
     #[arg(help = values::SCENARIO)]
     scenario: String,
-    /// Keep the script's faults, its changes of the load, and the start-up of autoscaling
+    /// Keep the scenario's own faults and changes of load, and do not warm up caches or autoscaling
     #[arg(long)]
     as_written: bool,
-    /// Print CSV
+    /// Print the result as CSV
     #[arg(long)]
     csv: bool,
-    /// Print JSON
+    /// Print the result as JSON
     #[arg(long)]
     json: bool,
 }

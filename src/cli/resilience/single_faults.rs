@@ -14,21 +14,24 @@ use crate::sim::region::same_name;
 use interleave_analysis::resilience::{self, Baseline, Fault, Outcome, Question, Standing, Study};
 
 const EXAMPLES: &str = "\
-Exit: 1 if a goal breaks without a fault, or by one that is not allowed; 3 if a run is too large.
+The faults are crashes, slow replicas and cuts between regions. The exit code is 1 if a goal breaks
+without a fault, or after a fault that you have not allowed. It is 3 if a run exceeds a limit.
 
-Examples:
+Example:
   interleave single-faults design-start-web-app --csv | cut -d, -f2,5";
 
-/// Tries each crash, slow replica and cut between regions in turn, and lists those that break a goal
+/// Try one fault at a time, and list the faults that break a goal
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
     #[command(flatten)]
     common: Common,
-    /// A node, part or region whose loss may break a goal; can be repeated. A part includes its nodes
+    /// Accept that faults of this node, part or region break a goal. A part includes its nodes. Can
+    /// be repeated
     #[arg(long, value_name = "NAME")]
     allow: Vec<String>,
-    /// A part whose loss as a whole may break a goal, while that of one replica may not; can be repeated
+    /// Accept that losing all replicas of this part breaks a goal. Losing one replica must still be
+    /// survived. Can be repeated
     #[arg(long, value_name = "PART")]
     allow_whole: Vec<String>,
 }

@@ -38,91 +38,97 @@ const FAULTS: [(&str, Fault); 7] = [
     ("timed", Fault::Timed),
 ];
 
-/// Tests a program that was written for Maelstrom, with Maelstrom's options
+/// Test a program written for Maelstrom, with Maelstrom's options
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
-    /// What clients ask: echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, kafka,
-    /// txn-list-append or txn-rw-register
+    /// The workload: `echo`, `unique-ids`, `broadcast`, `g-set`, `g-counter`, `pn-counter`,
+    /// `lin-kv`, `kafka`, `txn-list-append` or `txn-rw-register`
     #[arg(short, long, value_name = "NAME", value_parser = workload, default_value = "lin-kv")]
     workload: &'static str,
-    /// The program: an executable, which runs in real time, or a WASI module, whose runs repeat
+    /// The program: an executable or a WASI module. An executable runs in real time. A module runs
+    /// in virtual time, so its runs are reproducible
     #[arg(long, value_name = "FILE")]
     pub bin: PathBuf,
     /// The number of nodes [default: 5]
     #[arg(long, value_name = "N", value_parser = values::positive)]
     node_count: Option<u64>,
-    /// As many nodes as these names
+    /// Node names, separated by commas. Only their number matters, because ids always start at `n0`
     #[arg(short, long, alias = "node", value_name = "NAMES", value_delimiter = ',')]
     nodes: Vec<String>,
-    /// As many further nodes as this file has names, one on each line
+    /// A file with one node name on each line, which adds to `--nodes`
     #[arg(long, value_name = "FILE")]
     nodes_file: Option<PathBuf>,
-    /// For how long clients make requests
+    /// How long the clients send requests
     #[arg(long, value_name = "SECONDS", value_parser = seconds, default_value = "60")]
     time_limit: Time,
-    /// The requests of all clients in a second
+    /// The number of requests per second, from all clients together
     #[arg(long, value_name = "N", value_parser = rate, default_value = "5")]
     rate: f64,
-    /// The number of clients; `2n` means two for each node
+    /// The number of clients. `2n` means two clients for each node
     #[arg(long, value_name = "N", value_parser = concurrency, default_value = "1n")]
     concurrency: (u64, bool),
-    /// The mean delay of a message between nodes
+    /// The mean delay of a message between nodes, in milliseconds
     #[arg(long, value_name = "MILLIS", value_parser = values::number, default_value = "0")]
     latency: u64,
-    /// How that delay varies
+    /// The distribution of message delays
     #[arg(long, value_name = "KIND", default_value = "constant")]
     latency_dist: Distribution,
-    /// The neighbours that broadcast suggests: grid, line, total, tree2, tree3 or tree4 [default: grid]
+    /// The topology that nodes are given in `broadcast`: `grid`, `line`, `total`, `tree2`, `tree3`
+    /// or `tree4` [default: grid]
     #[arg(long, value_name = "SHAPE")]
     topology: Option<String>,
-    /// The faults, with commas: partition, crash, pause, loss, duplicate; with timed, an adversary times
-    /// them to the messages
+    /// The faults to inject, separated by commas: `partition`, `crash`, `pause`, `loss`,
+    /// `duplicate` or `timed`. With `timed`, an adversary times the faults to the messages
     #[arg(long, value_name = "FAULTS", value_delimiter = ',', value_parser = fault)]
     nemesis: Vec<Fault>,
-    /// The mean time between two faults of a kind
+    /// The mean time between two faults of the same kind
     #[arg(long, value_name = "SECONDS", value_parser = seconds, default_value = "10")]
     nemesis_interval: Time,
-    /// What transactions promise: models of Elle, with commas [default: strict-serializable]
+    /// The models to check transactions against, by Elle's names and separated by commas [default:
+    /// strict-serializable]
     #[arg(long, value_name = "MODELS", value_delimiter = ',', value_parser = ElleModel::named)]
     consistency_models: Vec<ElleModel>,
-    /// The share of the requests that must succeed: 0 to 1, or `total`
+    /// The fraction of requests that must succeed: a number from 0 to 1, or `total`
     #[arg(long, value_name = "SHARE", value_parser = availability, default_value = "0")]
     pub availability: f64,
-    /// The keys that are in use at a time, in kafka and transactions
+    /// The number of keys in use at a time, in `kafka` and the transaction workloads [default: 10]
     #[arg(long, value_name = "N")]
     key_count: Option<String>,
-    /// The most reads and writes of a transaction [default: 4]
+    /// The maximum number of reads and writes in a transaction [default: 4]
     #[arg(long, value_name = "N")]
     max_txn_length: Option<String>,
-    /// The writes after which another key takes over [default: 16]
+    /// The number of writes to a key before a new key replaces it [default: 16]
     #[arg(long, value_name = "N")]
     max_writes_per_key: Option<String>,
-    /// Test that often, with one seed after another, until a test fails
+    /// Run up to N tests with consecutive seeds, and stop at the first failure
     #[arg(long, value_name = "N", value_parser = values::positive, default_value = "1")]
     pub test_count: u64,
-    /// Afterwards, print the logs of the nodes
+    /// Print the logs of the nodes after the test
     #[arg(long)]
     pub log_stderr: bool,
-    /// Afterwards, print the messages that nodes sent
+    /// Print the sent messages after the test
     #[arg(long)]
     pub log_net_send: bool,
-    /// Afterwards, print the messages that arrived
+    /// Print the received messages after the test
     #[arg(long)]
     pub log_net_recv: bool,
-    /// The seed of requests, faults and delays [default: a random one]
+    /// The seed for requests, faults and delays [default: random]
     #[arg(long, value_name = "N", value_parser = values::number, help_heading = "Beyond Maelstrom")]
     pub seed: Option<u64>,
-    /// How long a change may take to reach every node; the wait before the last reads
+    /// How long a change may take to reach every node. The test waits this long before its final
+    /// reads
     #[arg(long, value_name = "SECONDS", value_parser = seconds, default_value = "10", help_heading = "Beyond Maelstrom")]
     settle: Time,
-    /// Give a module the workload, the nodes and the actions of a scenario, such as an earlier failure
+    /// Run a WASI module with the workload, nodes and actions of a scenario, such as a saved
+    /// failure
     #[arg(long, value_name = "SCENARIO", help_heading = "Beyond Maelstrom")]
     pub replay: Option<String>,
-    /// Report the failure of a module as it was found
+    /// Do not shrink the failure of a WASI module to a smaller scenario
     #[arg(long, help_heading = "Beyond Maelstrom")]
     pub no_shrink: bool,
-    /// The report; a module's scenario is written beside it [default: store/WORKLOAD.html]
+    /// Where to write the report. For a WASI module, the scenario is saved in the same folder
+    /// [default: store/WORKLOAD.html]
     #[arg(long, value_name = "FILE.html", help_heading = "Beyond Maelstrom")]
     pub output: Option<PathBuf>,
     /// Print the result as JSON
@@ -130,7 +136,7 @@ pub struct Options {
     pub json: bool,
     #[command(flatten)]
     pub idle: IdleOptions,
-    /// The arguments of the program
+    /// Arguments for the program. Put `--` before them if any starts with a hyphen
     #[arg(value_name = "ARGUMENT")]
     pub arguments: Vec<String>,
 }

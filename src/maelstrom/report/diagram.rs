@@ -22,7 +22,7 @@ const DOTS_PER_SHEET: usize = 24;
 /// More clients than this share a lane.
 const CLIENT_LANES: usize = 6;
 /// The most events on all sheets, which keeps the file small enough to open.
-const DOTS: usize = 12_000;
+pub const DOTS: usize = 12_000;
 /// The most characters on an arrow.
 const SAID: usize = 24;
 

@@ -11,12 +11,13 @@ use crate::draw::{Colour, Theme, svg};
 use crate::protocols::blocks::phrases::counted;
 use crate::sim::session::{Call, Outcome, Session};
 use crate::types::Time;
+pub use diagram::DOTS;
 use story::seconds;
-pub use story::{Echo, Story};
+pub use story::{Echo, LOG_LINES, Story};
 
 /// The rows of the history in one fold, and the most folds.
-const ROWS: usize = 500;
-const FOLDS: usize = 100;
+pub const ROWS: usize = 500;
+pub const FOLDS: usize = 100;
 /// A run with no more actions opens the sheets of all, and a log with no more lines is open.
 const FEW_ACTIONS: usize = 12;
 const FEW_LINES: usize = 30;

@@ -13,7 +13,7 @@ use crate::types::{NodeId, Time};
 use crate::view::Cast;
 
 /// The most lines of all logs together. A longer log loses its middle.
-const LOG_LINES: usize = 30_000;
+pub const LOG_LINES: usize = 30_000;
 
 /// Something that a node has done, for the terminal.
 #[derive(Clone, Copy, PartialEq)]
