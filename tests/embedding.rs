@@ -1,6 +1,6 @@
-//! What the address may ask for: one table for the parser, its complaints and the documentation.
+//! What the address may ask for: one table for the parser and its complaints.
 
-use interleave::player::query::{Controls, PARAMS, Query, language};
+use interleave::player::query::{Controls, Query, language};
 
 /// What the address means, if nothing in it is wrong.
 fn fine(query: &str) -> Query {
@@ -14,21 +14,6 @@ fn wrong(query: &str) -> (Query, Vec<String>) {
     let (asked, wrong) = Query::parse(query);
     assert!(!wrong.is_empty(), "{query}");
     (asked, wrong)
-}
-
-#[test]
-fn the_documentation_has_the_table_of_the_parser() {
-    let docs = include_str!("../docs/guides/embedding.md");
-    let rows = docs.lines().skip_while(|line| !line.starts_with("| parameter")).skip(2);
-    let rows: Vec<Vec<String>> = rows
-        .take_while(|line| line.starts_with('|'))
-        .map(|line| line.split('|').map(|cell| cell.trim().replace('`', "")).collect())
-        .collect();
-    assert_eq!(rows.len(), PARAMS.len());
-    for (row, param) in rows.iter().zip(PARAMS) {
-        assert_eq!(row[1..4], [param.name, param.values, param.default]);
-        assert!(!row[4].is_empty(), "{}", param.name);
-    }
 }
 
 #[test]

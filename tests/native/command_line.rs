@@ -1,8 +1,5 @@
 //! What all commands have in common: help, completions, progress and pipes; and `list`.
 
-use std::fs;
-use std::path::{Path, PathBuf};
-
 use interleave::protocols::CATALOG;
 use interleave::scenario::parse;
 use interleave::sim::session::Watch;
@@ -16,10 +13,6 @@ fn printed(args: &[&str]) -> String {
     assert_eq!(output.status.code(), Some(0), "{}", String::from_utf8_lossy(&output.stderr));
     assert_eq!(output.stderr, b"", "{args:?}");
     out(&output)
-}
-
-fn project(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
 }
 
 /// The commands that the help lists.
@@ -36,13 +29,9 @@ fn commands() -> Vec<String> {
 }
 
 #[test]
-fn the_manual_has_the_synopsis_of_every_command() {
-    let manual = fs::read_to_string(project("docs/reference/command-line.md")).expect("the manual");
+fn both_ways_to_ask_give_the_same_help() {
     for command in commands() {
-        let help = printed(&["help", &command]);
-        assert_eq!(help, printed(&[&command, "--help"]));
-        let synopsis = help.lines().next().expect("a line").trim_start_matches("interleave ");
-        assert!(manual.contains(&synopsis.replace('|', "\\|")), "it lacks `{synopsis}`");
+        assert_eq!(printed(&["help", &command]), printed(&[&command, "--help"]));
     }
 }
 
@@ -166,7 +155,9 @@ fn the_tables_of_a_protocol_have_every_word_of_its_json() {
 
 #[cfg(unix)]
 mod in_a_shell {
+    use std::fs;
     use std::io::{BufRead, BufReader, Read, Write};
+    use std::path::{Path, PathBuf};
     use std::process::{Child, Command, Stdio};
     use std::time::Duration;
 
@@ -205,6 +196,10 @@ mod in_a_shell {
         let _ = child.kill();
         let output = child.wait_with_output().expect("it ends");
         (output.status.code(), remarks(&output))
+    }
+
+    fn project(path: &str) -> PathBuf {
+        Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
     }
 
     fn empty_folder(name: &str) -> PathBuf {

@@ -104,15 +104,15 @@ fn column(protocol: &str) -> [String; 6] {
     ]
 }
 
-#[test]
-fn the_table_of_the_documentation_is_what_the_protocols_do() {
+/// Returns the table of the manual's region `commit-protocols`.
+pub fn table() -> String {
     let rows = [
-        "messages between servers, for one order",
-        "messages in a row, until the client has its answer",
-        "crashes after which readers wait until the coordinator is back",
-        "the longest wait after any other crash",
-        "crashes after which clients see half an order",
-        "crashes after which the customer has to order again",
+        "messages between servers for one order",
+        "message delays until the client has its answer",
+        "crashes that block readers until the coordinator restarts",
+        "longest wait after a crash that does not block",
+        "crashes that let clients see a half-finished order",
+        "crashes that force the customer to order again",
     ];
     let columns = PROTOCOLS.map(|(_, protocol)| column(protocol));
     let names = PROTOCOLS.map(|(name, _)| name).join(" | ");
@@ -121,8 +121,5 @@ fn the_table_of_the_documentation_is_what_the_protocols_do() {
         let cells = columns.each_ref().map(|column| column[place].as_str()).join(" | ");
         table.push_str(&format!("| {row} | {cells} |\n"));
     }
-    let text = include_str!("../../docs/concepts/commit-protocols.md");
-    let (_, text) = text.split_once("<!-- generated -->\n").expect("where it begins");
-    let (written, _) = text.split_once("<!-- end -->").expect("where it ends");
-    assert_eq!(table, written, "put this table into docs/concepts/commit-protocols.md:\n{table}");
+    table
 }

@@ -166,16 +166,13 @@ fn shown(level: Level) -> BTreeMap<&'static str, u64> {
     found
 }
 
-#[test]
-fn the_table_of_the_documentation_is_what_the_levels_do() {
-    let text = include_str!("../../docs/concepts/isolation-levels.md");
-    let (_, text) = text.split_once("<!-- generated -->\n").expect("where it begins");
-    let (written, _) = text.split_once("<!-- end -->").expect("where it ends");
+/// Returns the table of the manual's region `isolation-levels`. No level may break its promise.
+pub fn table() -> String {
     let entry = protocols::find("mvcc").expect("the protocol");
     let found = anomalies::table(entry, anomalies::SEEDS).expect("levels");
-    assert_eq!(found.to_markdown(), written, "run `interleave anomalies mvcc` and put it there");
     let broken = found.rows.iter().find_map(|row| Some((row.word, row.broken.clone()?)));
     assert_eq!(broken, None);
+    found.to_markdown()
 }
 
 #[test]

@@ -22,10 +22,8 @@ fn lesson_in(tag: &str, lines: &str) -> String {
 }
 
 #[test]
-fn the_manual_translates_every_word() {
-    let german = language::template("de-AT");
-    assert!(include_str!("../../docs/guides/translating.md").contains(&german));
-    let german = language("de", &german);
+fn the_german_template_translates_every_word() {
+    let german = language("de", &language::template("de-AT"));
     for word in words::ALL {
         assert_eq!(german.tag_of(*word), "de", "{}", word.english());
     }
