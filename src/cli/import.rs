@@ -8,6 +8,7 @@ use crate::diagram::trace::{Log, Trace};
 use crate::formats::expression::{Execution, Expression, FORMATS, Source};
 use crate::formats::read::{self, Fault};
 use crate::formats::{LogLimits, matcher};
+use crate::protocols::blocks::phrases::counted;
 use crate::scenario::encoding::decode_lossy;
 
 /// The maximum size of all files together.

@@ -6,7 +6,7 @@ mod fidelity;
 mod endings;
 mod misbehaviour;
 mod modules;
-mod nodes;
+pub mod nodes;
 mod options;
 mod processes;
 mod workloads;

@@ -22,9 +22,13 @@ fn built(path: &str) -> PathBuf {
     Path::new(env!("CARGO_TARGET_TMPDIR")).join("nodes").join(path)
 }
 
+pub fn require_go() -> Option<()> {
+    require("Go 1.21 or later", "go tool dist list", |targets| targets.contains("wasip1/wasm"))
+}
+
 pub fn go(form: Form) -> Option<&'static Path> {
     static BUILT: [OnceLock<PathBuf>; 2] = [const { OnceLock::new() }; 2];
-    require("Go 1.21 or later", "go tool dist list", |targets| targets.contains("wasip1/wasm"))?;
+    require_go()?;
     Some(BUILT[form as usize].get_or_init(|| {
         let (path, mut go) =
             (built(["go", "go.wasm"][form as usize]), tool("go", "go build -buildvcs=false -o"));
@@ -80,8 +84,10 @@ fn succeed(command: &mut Command) {
 #[test]
 fn the_nodes_in_go_pass_their_linters() {
     let Some(_) = go(Form::Process) else { return };
-    succeed(&mut tool("go", "gofmt -l ."));
-    succeed(&mut tool("go", "go vet ."));
+    for folder in ["go", "go_library"] {
+        succeed(&mut tool(folder, "gofmt -l ."));
+        succeed(&mut tool(folder, "go vet ."));
+    }
 }
 
 #[test]

@@ -41,12 +41,9 @@ fn without_trailing_spaces(text: &str) -> String {
     text.trim_end().lines().map(str::trim_end).collect::<Vec<_>>().join("\n")
 }
 
-/// Runs a command. Its comment names any exit code but 0, or says that it is too `slow` for a test.
-fn run(folder: &Path, line: &str, shown: Option<&str>) -> Result<(), String> {
+/// Runs a command. Its comment names any exit code but 0.
+pub fn run(folder: &Path, line: &str, shown: Option<&str>) -> Result<(), String> {
     let comment = line.split_once(" # ").map_or("", |(_, comment)| comment);
-    if comment.starts_with("slow") {
-        return is_understood(arguments(line).unwrap_or_default());
-    }
     let code = comment.split_once("exit ").map_or(Ok(0), |(_, code)| code[..1].parse());
     let script = format!("exec 2>&1\ninterleave() {{ \"$PROGRAM\" \"$@\"; }}\n{line}");
     let mut shell = Command::new("sh");
@@ -81,7 +78,7 @@ fn folder_for(page: &Page, all: &[Page], scratch: &Path) -> PathBuf {
     folder
 }
 
-/// A page's commands run in their order.
+/// A page's commands run in their order. Of one that is `# slow`, only the options are checked.
 #[cfg(unix)]
 #[test]
 fn commands_print_and_draw_what_the_manual_shows() {
@@ -95,7 +92,10 @@ fn commands_print_and_draw_what_the_manual_shows() {
         let folder = folder_for(page, &all, &scratch);
         for (line, shown) in page.commands().into_iter().filter(|(line, _)| is_run(line)) {
             count += 1;
-            let mut result = run(&folder, line, shown);
+            let mut result = match line.contains(" # slow") {
+                true => is_understood(arguments(line).unwrap_or_default()),
+                false => run(&folder, line, shown),
+            };
             if page.blocks.iter().any(|(fence, text)| fence == DRAWING && text == line) {
                 result = result.and_then(|()| compare_picture(&folder, line));
             }
@@ -105,7 +105,7 @@ fn commands_print_and_draw_what_the_manual_shows() {
     }
     fs::remove_dir_all(scratch).expect("a writable folder");
     assert!(faults.is_empty(), "\n{}", faults.join("\n\n"));
-    assert!(count >= 15, "only {count} were found");
+    assert!(count >= 50, "only {count} were found");
 }
 
 #[test]

@@ -6,6 +6,7 @@
 mod commands;
 mod generated;
 mod links;
+mod maelstrom;
 mod page;
 mod scenarios;
 mod shelves;
