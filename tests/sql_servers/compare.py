@@ -2,8 +2,16 @@
 """Starts PostgreSQL and MySQL, records random schedules, and compares `interleave sql` with them.
 
 Each schedule is played at least twice, and is dropped if it does not repeat. The exit code is 1 if
-fewer agree than docs/guides/sql.md promises. A hundred seeds take about five minutes.
+fewer agree than `DATABASES` and `UNMARKED` demand. A hundred seeds take about five minutes.
+docs/reference/sql-reference.md has the figures of the stored recordings.
 """
+# Both servers run in temporary folders. To install them and compare further seeds:
+#
+#     sudo apt-get install postgresql python3-psycopg2 python3-pymysql
+#     micromamba create -y -p /tmp/mysql -c conda-forge mysql-server
+#     cargo build
+#     PATH="$PATH:/tmp/mysql/bin" tests/sql_servers/compare.py target/debug/interleave \
+#         --seed 200001 --count 100
 import argparse
 import gzip
 import itertools

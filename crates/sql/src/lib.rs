@@ -7,7 +7,8 @@
 //! ```
 //!
 //! The crate knows neither the kernel nor scenarios. The protocol `sql` makes a [`Database`] the state
-//! of a node. `docs/guides/sql.md` states the subset, and how closely real servers agree.
+//! of a node. `docs/reference/sql-reference.md` states the subset, and how closely real servers
+//! agree.
 
 #![doc(hidden)]
 

@@ -58,10 +58,9 @@ fn check(set: &str, postgres: [usize; 2], mysql: [usize; 2]) {
         demand(set, Dialect::Postgres, postgres),
         demand(set, Dialect::MySql, mysql)
     );
-    let manual =
-        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/guides/sql.md"))
-            .unwrap();
-    assert!(manual.contains(&row), "docs/guides/sql.md lacks the figures of {set}: {row}");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/reference/sql-reference.md");
+    let manual = std::fs::read_to_string(path).unwrap();
+    assert!(manual.contains(&row), "{path} lacks the figures of {set}: {row}");
 }
 
 #[test]

@@ -21,7 +21,8 @@
 //! Choose a lower level.
 //!
 //! ## What is left out
-//! Joins, subqueries, foreign keys, savepoints, timeouts, and tables beyond one page: see `docs/guides/sql.md`.
+//! Joins, subqueries, foreign keys, savepoints, timeouts, and tables beyond one page: see
+//! `docs/reference/sql-reference.md`.
 //! A crash ends all sessions and rolls back their transactions.
 //!
 //! ## Reference
