@@ -39,6 +39,9 @@ fn holds(text: &str, at: u64, condition: &str) -> bool {
     Condition::read(text, condition).expect(condition).holds(&*run)
 }
 
+/// Each problem has exactly one right answer. It equals the result of the textbook's rule, which
+/// the test computes without the engine. No answer is right in more than 70 % of the problems of
+/// a level.
 #[test]
 fn the_engine_agrees_with_the_textbook_and_no_answer_is_usually_right() {
     for kind in kinds() {
