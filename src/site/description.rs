@@ -52,7 +52,7 @@ pub fn tables(entry: &Entry) -> Markup {
             "The " a href="../../docs/scenario-format/" { "scenario format" }
             " is the same for all systems. These words belong to this one."
             @if entry.statements.is_some() {
-                " The " a href="../../docs/sql/" { "guide to the consoles" } " lists the supported SQL."
+                " The " a href="../../docs/sql-reference/" { "SQL reference" } " lists the supported SQL."
             }
         }
         @for words in reference::tables(entry) { (table(&words)) }

@@ -45,7 +45,7 @@ pub fn SqlDialog() -> Html {
                 {"A comment such as "}<code>{"-- T1"}</code>
                 {", at the end of a line or above a block, names the session. The statements before the \
                   first one are the set-up. "}
-                <a href="./docs/sql/" target="_blank">{"The supported SQL"}</a>
+                <a href="./docs/sql-reference/" target="_blank">{"The supported SQL"}</a>
             </p>
             <textarea class="sql-text" ref={field} aria-label="SQL" defaultvalue={text} wrap="off"
                 autocapitalize="off" autocomplete="off" spellcheck="false" />
