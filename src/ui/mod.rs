@@ -4,6 +4,60 @@
 //! is drawn by one loop of animation frames, which rests when nothing moves. In reading order:
 //! access to the browser; the state; shared components; the features, a folder each; the page that
 //! is composed of them; the external interfaces.
+//!
+//! Each feature has a folder and a style sheet. Features do not import each other, and dependencies
+//! run one way:
+//!
+//! ```text
+//! app ─▶ features ─▶ components ─▶ state ─▶ hooks ─▶ player
+//! ```
+//!
+//! `player` holds the state, and returns what it needs from the browser as effects. The store in
+//! `state` carries them out. Components get plain values and send commands. Unfinished input
+//! belongs to the component that shows it. All that undo, the address or another feature needs
+//! belongs to the state.
+//!
+//! - The first screen is simple: stage, status, caption, up to five verbs, and time. *Details*
+//!   opens the rest.
+//! - While a run plays, the stage follows every change, and the rest renders at most every 150 ms.
+//! - The address holds the run, and the browser's history entry holds its other branches. So a
+//!   reload or Back loses nothing.
+//! - A course is one document, because a file or a SCORM package has no second page. Its contents
+//!   and its lessons take turns around one store.
+//! - The first visit loads only the stage, the first protocol and the texts of the free plays.
+//!   `part!` marks the rest; see `crates/model/src/on_demand.rs`. A test enforces the size of the
+//!   first visit.
+//! - Searches and sweeps use a worker where they can. Only a log with its own regular expression
+//!   needs one.
+//! - The build is Trunk on stable Rust. Special compiler flags would make the download smaller, but
+//!   every contributor would have to learn them. Trunk's hooks split and optimize the program, and
+//!   run it in Node.js to write the static pages. A development build reuses those pages if only
+//!   `src/ui` has changed.
+//!
+//! # Where to change what
+//!
+//! Paths that begin with `player` are in `crates/player/src`.
+//!
+//! - A button of the transport: `transport/mod.rs`. Its effect is a `Command` in
+//!   `player/command.rs`, which `player/lab/perform.rs` executes. Its key is in `keys.rs`, and its
+//!   icon in `components/icons.rs`.
+//! - The verbs or the status line: the engine's `dashboard.rs`. Shared verbs are in `player/verbs`.
+//! - The actions on a node, link or message: `player/choices`. `player/menu.rs` selects those that
+//!   a tap shows, and `components/menu.rs` renders them.
+//! - The code editor: `code`, whose folder `editor` has the CodeMirror script that
+//!   `xtask/bundles.mjs` bundles. Drafts and the console are in `player/code`.
+//! - A jump to an event: a `Jump` in `player/analysis.rs`.
+//! - A tab beside the stage: a folder for its component, a `Tab` in `player/panes.rs`, its place in
+//!   `app/panels.rs`, and its name for addresses in `player/query.rs`.
+//! - A dialog: the same, with a `Dialog` and `app/dialogs.rs`.
+//! - A kind of panel needs no Yew code. `view::Panel` is released and gains no variant, so add a
+//!   type of its own and a field of `FullScene`. Add its text as in
+//!   `crates/model/src/view/panel/text.rs`, a file in `crates/draw/src/panels`, and an example in
+//!   `tests/native/panels.rs`.
+//! - A text of the buttons around a lesson: `crates/lesson/src/language/words.rs`, and its German
+//!   in `de.txt` beside it.
+//! - Colours and spacing: `static/css/tokens.css` and the feature's file beside it.
+//!   `static/css/index.css` joins them.
 
 pub mod hooks;
 

@@ -1,5 +1,27 @@
 //! Every lesson, played with right answers: predictions have one, exercises can be done, and the
 //! texts keep to the rules for texts.
+//!
+//! # Rules for the lessons of the course
+//!
+//! A lesson begins with the smallest working case and the usual names of things. Then come a
+//! prediction that follows from what was shown, the failure, an exercise that needs a decision,
+//! free play and a recap.
+//!
+//! - Facts must hold. In each exercise, doing nothing must fail, the `wrong` attempts must fail,
+//!   and the `moves` must succeed.
+//! - Every step without a design or a code task has beats.
+//! - A step has at most 130 words, in sentences of at most 30. It has at most three terms in
+//!   italics, and each is in the glossary.
+//! - Every step, including the recap, says what its picture shows. `interleave check` must have no
+//!   advice on that picture, and a slider must change it. The module `evidence` checks this.
+//! - Every lesson is in one chapter of `crates/lesson/course.txt`. A chapter ends with a lesson
+//!   with `topic: Challenge`, which teaches nothing new and needs at least three moves.
+//!
+//! No test knows whether the marks are the right ones. So draw each beat at a width of 390 px, and
+//! check that the picture shows what the sentence says.
+//!
+//! When you change a lesson, keep the titles of its tasks, because readers' stored results refer to
+//! them.
 
 use std::ops::Range;
 

@@ -86,7 +86,7 @@ fn a_family_depends_only_on_the_kernel_and_what_all_families_share() {
     }
 }
 
-/// See "Hooks" in docs/contributing/architecture.md.
+/// See "Hooks" in crates/sim/src/contract/protocol/mod.rs.
 #[test]
 fn the_trait_of_protocols_gains_no_method() {
     let source = read(&root().join("crates/sim/src/contract/protocol/mod.rs"));
@@ -260,7 +260,7 @@ fn engines_use_typed_keys_for_their_own_declarations() {
             wrong.extend(untyped_ids(&read(&path)).iter().map(|call| format!("{name}: {call}")));
         }
     }
-    none("ids that the compiler cannot check; see docs/contributing/adding-a-protocol.md", wrong);
+    none("ids that the compiler cannot check; use the macros of `sim::declare`", wrong);
 }
 
 #[test]

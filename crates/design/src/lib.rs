@@ -4,6 +4,12 @@
 //! knows neither the lexer nor the engine: the parser has a [`Composer`] turn them into
 //! entries of [`Setup::given`], and the engine and the page's forms get a [`Blueprint`] back from
 //! these entries. So a design is an ordinary setup, which can be swept, fuzzed and printed.
+//!
+//! Each replica gets a node, a name, a group and a region. Generic code asks `Entry::is_composed`,
+//! and never for the engine's name.
+//!
+//! - Two designs side by side both have the nodes of both, so that one action can affect both.
+//! - A text refers to the nodes of a design by name, because their ids shift with every edit.
 
 mod advice;
 mod graph;

@@ -7,6 +7,14 @@
 //!
 //! All of this compiles natively and for the page. It does not depend on the DOM, on a protocol or
 //! on a moving run: a drawing shows a single moment.
+//!
+//! A `Scene` holds all that is visible of a run at one moment. The page makes elements of a
+//! drawing, so that keyboards and screen readers reach nodes and links. It paints what moves on one
+//! canvas.
+//!
+//! Texts are measured with the widths of the included typeface. So a drawing is the same on every
+//! machine, and a test can check that a text fits. A letter that the typeface lacks gets an
+//! estimated width and a font of the system.
 
 pub mod client;
 #[doc(hidden)]

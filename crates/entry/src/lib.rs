@@ -2,6 +2,9 @@
 //! [`Entry`], which has erased its types.
 //!
 //! Each family lists its engines with [`family!`], so their code is compiled in its crate.
+//!
+//! A run starts only through an [`Entry`], which exists only for a loaded protocol. So the page
+//! loads what a text needs before it opens the text.
 
 mod family;
 mod deed;

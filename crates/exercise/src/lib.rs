@@ -3,6 +3,9 @@
 //! An exercise is an ordinary scenario with the line `exercise`, or with `ask` lines. Its text is its
 //! only state, so links, undo and embeds need nothing further. The engines refuse impossible states and
 //! answer the questions. This crate knows the words of each subject, so that the page need not.
+//!
+//! An engine lists its questions in `Protocol::QUESTIONS`. The page, `interleave run` and `expect`
+//! lines all get the answers from `fact::answer`.
 
 pub mod schedule;
 mod sought;

@@ -3,6 +3,16 @@
 //! [`lab::Lab`] holds all of it, and changes only by a [`command::Command`] or by the passing of
 //! time. What a command needs from the browser, it returns as an [`effect::Effect`]. The other
 //! modules are the plain values that it is made of, in reading order.
+//!
+//! - Seeking, checking and searching are done in slices, so that they yield to the browser and can
+//!   be stopped.
+//! - Undo keeps whole runs, which share their branches. So redo repeats no work, and undo deletes
+//!   no branch.
+//! - After an action of the user, the author's captions may be false. New ones are then generated
+//!   from the engine's notes.
+//! - The caption of a paused run depends only on the run and the moment, so a link shows the same
+//!   one.
+//! - In a lesson, playback stays within the `Passage` of the step or of its current beat.
 
 pub mod frame;
 pub mod site_address;

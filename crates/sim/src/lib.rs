@@ -18,6 +18,16 @@
 //! - Observation does not change a run. With trace and properties on or off, it goes through the
 //!   same states and has the same digest. `Cx::report` takes a closure, so that its text is
 //!   computed only if a trace is kept.
+//! - Every node and link has its own random stream. So two branches differ only in what their
+//!   actions have affected.
+//! - Handlers see only their node's clock. The `Truth`, with the true time, all clocks and the
+//!   meter, is for pictures and properties.
+//! - A message waits where it really would: at its sender, on the link or at its receiver. An
+//!   action affects only the messages in its place.
+//! - Load costs nothing until it is used. A run without such actions has no meter and no queues,
+//!   and they are no part of its digest.
+//! - A property never reads as holding if its check is off, or if a lost disk may have erased its
+//!   evidence.
 
 mod basics;
 #[doc(hidden)]

@@ -8,6 +8,13 @@
 //!
 //! The crate knows neither the kernel nor scenarios. The protocol `sql` makes a [`Database`] the state
 //! of a node. `docs/guides/sql.md` states the subset, and how closely real servers agree.
+//!
+//! In a scenario, a line such as `Alice> COMMIT;` is a command to that node, and so one event.
+//! Generic code recognizes only the prompt, and asks `Entry::statements` to check the rest.
+//! `Session::consoles` returns the consoles as data for drawing.
+//!
+//! A statement that waits is plain data. So keyframes and the search through all orders can copy a
+//! database at any moment.
 
 #![doc(hidden)]
 

@@ -6,6 +6,27 @@
 //!
 //! As in Maelstrom, a client stays with one node and sends each request once. Unlike there, the ids of
 //! JavaScript count from 1, and clients are on the network like everyone else.
+//!
+//! ```text
+//! kernel ──event──▶ user_code ──JSON──▶ sandbox: QuickJS as metered WebAssembly
+//!    ▲                  │ checks the effects, and keeps the disk
+//!    └─────effects──────┘
+//! ```
+//!
+//! The code is one entry of `Setup::given`. The state of a node is the list of its inputs, so
+//! keyframes and branches copy only a pointer. One event can cost as much as thousands of ordinary
+//! events, so code that limits its work counts `Truth::effort`.
+//!
+//! The checkers of the workloads judge each answer as it arrives, and share their state between
+//! keyframes. `interleave history` replays recorded files to the same checkers, except those of
+//! stores and transactions. At the end of a test or a fuzzed run, transactions also go to the
+//! checker of whole histories.
+//!
+//! - The checkers of the workloads see only the clients' calls.
+//! - The engine trusts nothing that leaves the sandbox.
+//! - Reading a scenario runs none of its code, and inspecting a node does not change the node.
+//! - A change of the interpreter, the prelude or a limit can change runs, and needs a new
+//!   `revision`.
 
 mod body;
 mod budget;

@@ -2,6 +2,37 @@
 //!
 //! `INTERLEAVE_SEEDS` sets how many faulty seeds each law tries (300 by default).
 //! `UPDATE_EXPECT=1` rewrites the golden traces.
+//!
+//! # Before a new protocol is done
+//!
+//! The laws and their neighbours, such as `tidy` and `captions`, check these points:
+//!
+//! - Two runs of a seed have the same digest, seeking equals replaying, and a fork leaves the
+//!   original alone.
+//! - Random faults cause no panic and violate no `Always` property.
+//! - A scenario or a fuzzed run reaches every `Sometimes` property and every note.
+//! - The fuzzer catches each flaw by a property that the flaw names. A scenario of the library
+//!   shows the same; call it `ID-flaw-NAME.scenario`, with hyphens for underscores.
+//! - Each `Always` property, and `unrecovered`, fails in a scenario of the library or of
+//!   `tests/regressions`.
+//! - Each flaw belongs to one rule, and every rule fires in a scenario.
+//! - Every server has a card whose lines have topics, and every message has words.
+//! - Every action that the page offers runs.
+//! - Captions are short, and the glossary explains each role that they name.
+//!
+//! Check the following yourself:
+//!
+//! - The module comment names the paper and its sections, and all that is left out.
+//! - `on_crash` keeps exactly what the paper persists, and a test checks this.
+//! - `interleave fuzz ID --long`, `interleave fuzz ID --progress` and `interleave bench ID
+//!   --growth` pass.
+//! - Nothing that is hashed has the width of a pointer.
+//! - The stage reads well with the fewest and with the most nodes.
+//! - The first scenario in the family's `order.txt` is a good introduction, because the protocol's
+//!   page opens it.
+//! - If others have published vectors or traces for the protocol, a test uses them and names its
+//!   source in `tests/data/README.md`. They find mistakes that our own tests share with the engine.
+//! - If a panel looks like none before, `GOLDEN` in `tests/native/panels.rs` has a line for it.
 
 mod acting;
 mod checks_can_fail;

@@ -2,6 +2,8 @@
 //!
 //! Cards keep their size while a run plays, so the size cannot follow what they show at one moment.
 //! [`Needs::survey`] plays the beginning of the run in advance and notes the largest contents.
+//!
+//! Only a notice that is longer than any surveyed one moves the cards.
 
 use std::sync::Arc;
 

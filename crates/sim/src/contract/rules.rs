@@ -83,6 +83,8 @@ impl Rule {
     }
 
     /// A rule that reports one of these notes when it fires.
+    ///
+    /// Prefer this kind of rule, because the note shows the values with which it fired.
     pub const fn noted(text: &'static str, notes: &'static [&'static str]) -> Rule {
         Rule { text, sign: Sign::Notes(notes), flaws: &[] }
     }

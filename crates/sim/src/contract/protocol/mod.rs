@@ -17,6 +17,32 @@
 //!   node.
 //! - Options are methods with defaults and one [`Info`], because associated types cannot have
 //!   defaults, and static data can be looped over.
+//!
+//! # Writing an engine
+//!
+//! `docs/contributing/adding-a-protocol.md` is a tutorial, and `tests/native/laws/mod.rs` has a
+//! checklist. An engine in another crate runs scenarios with `Entry::of` and `parse_full_with`, as
+//! in `tests/public_api/own_protocol.rs`.
+//!
+//! - Use the paper's names, such as `RequestVote`. In the module comment, name the paper's
+//!   sections, and list every omission and difference.
+//! - Declare messages, timers, parameters, flaws, properties and notes with the macros of
+//!   [`declare`](crate::declare), so that a typo does not compile. If protocols share an entry,
+//!   each lists its constant: `PaidOnce = PAID_ONCE`. Only shared code passes ids as strings.
+//! - Write one exhaustive `match` for the messages and one for the timers. Keep each arm short
+//!   enough to compare with one paragraph of the paper.
+//! - Ignore a message that makes no sense. Report a note if the paper mentions the case.
+//! - Forget an entry of a table only if the algorithm allows that. Otherwise keep it, or refuse the
+//!   request visibly.
+//! - Look into the crate `blocks` before you write quorums, ballots, clocks or reliable channels.
+//!   Protocols do not use each other.
+//! - Test single handlers with [`Lab`](crate::testing::Lab).
+//!
+//! # Hooks
+//!
+//! The trait gains no further methods. A new hook is a field of a value that groups the hooks of
+//! one concern, and that an engine sets as one constant, such as `FRESH_COMMAND` or `DASHBOARD`.
+//! Programs must not be able to build that value with a literal, so that it can gain fields.
 
 mod context;
 mod hosting;
@@ -66,10 +92,17 @@ pub trait Protocol: Clone + 'static {
     /// words are users' texts, in which no id is replaced by a name.
     const NODE_LISTS: &'static [&'static str] = &[];
     /// The state of one node, both volatile and on stable storage.
+    ///
+    /// Keyframes clone it, so long sequences should share their parts. The digest hashes it, so it
+    /// has no hashed `usize` and no floats. The exhaustive search merges states with equal hashes.
+    /// So hash all that a handler or a property reads, and wrap what only pictures read in
+    /// [`Unhashed`](crate::declare::Unhashed).
     type State: Clone + Hash + 'static;
     /// The messages between servers.
     type Msg: Clone + Hash + 'static;
     /// The service that clients use; [`interleave_model::spec::Nothing`] if there is none.
+    ///
+    /// Prefer an existing service, which the checkers and the clients already support.
     type Service: Service;
     /// The history variables of the properties.
     type Monitor: Clone + Default + Hash + 'static;
@@ -115,6 +148,9 @@ pub trait Protocol: Clone + 'static {
 
     /// Sets a node's initial state as the scenario gives it (`given n1 log 1 1 4`). The error says
     /// what was expected.
+    ///
+    /// [`Protocol::of_setup`] sees all such lines, so this can refuse a line that contradicts
+    /// another.
     fn given(&self, state: &mut Self::State, words: &[&str]) -> Result<(), String> {
         let _ = (state, words);
         Err("this protocol takes no given states".to_string())
@@ -132,6 +168,8 @@ pub trait Protocol: Clone + 'static {
     }
 
     /// The state after a lost disk. Only what pictures and properties read may stay.
+    ///
+    /// No engine may panic after a lost disk.
     fn on_wipe(&self, old: &Self::State, me: NodeId) -> Self::State {
         let _ = old;
         self.init(me)
@@ -147,6 +185,8 @@ pub trait Protocol: Clone + 'static {
     );
 
     /// Handles a timer; `timer` is its index in [`Info::timers`].
+    ///
+    /// A timer that has fired no longer runs. Set it again if it repeats.
     fn on_timer(&self, state: &mut Self::State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
         let _ = (state, timer, cx);
     }
@@ -163,11 +203,17 @@ pub trait Protocol: Clone + 'static {
     }
 
     /// Handles a command, one of [`Info::commands`].
+    ///
+    /// The arguments are already checked. To refuse a command, report a note that says why, and
+    /// change and send nothing. The note becomes a warning at the line of the scenario.
     fn on_command(&self, state: &mut Self::State, command: &Command, cx: &mut Cx<'_, Self>) {
         let _ = (state, command, cx);
     }
 
     /// Handles a client's request.
+    ///
+    /// Answer with [`Cx::reply`]. An engine that must not execute a request twice uses
+    /// `blocks::sessions::Sessions`, which recognizes repeated and overtaken requests.
     fn on_request(
         &self,
         state: &mut Self::State,
@@ -180,6 +226,10 @@ pub trait Protocol: Clone + 'static {
     /// Handles an arrival at the [`Protocol::ENTRANCE`], which must end it with [`Cx::finish`]
     /// sooner or later. While the entrance does not run, the kernel refuses arrivals. When it
     /// crashes, its open requests time out.
+    ///
+    /// Count the work with [`Cx::count_attempt`] and [`Cx::count_served`]. `blocks::station` has
+    /// workers with a bounded queue. `blocks::pacing` limits retries and catching up, so that they
+    /// do not fill a link.
     fn on_arrival(&self, state: &mut Self::State, arrival: Arrival, cx: &mut Cx<'_, Self>) {
         let _ = (state, arrival, cx);
     }
@@ -220,6 +270,8 @@ pub trait Protocol: Clone + 'static {
     /// The algorithm in plain steps, grouped by what triggers them. Each flaw belongs to a rule.
     const RULES: &'static [RuleGroup] = &[];
     /// The two or three parameters whose effect teaches most.
+    ///
+    /// The stops of a slider include the default. A flag or a choice needs no stops.
     const KNOBS: &'static [Knob] = &[];
     /// The topics of the lines on its cards; see [`Card::about`].
     const TOPICS: &'static [&'static str] = &[];
@@ -237,12 +289,16 @@ pub trait Protocol: Clone + 'static {
     const QUESTIONS: &'static [Question<Self>] = &[];
 
     /// A node's state for display.
+    ///
+    /// The roles, the fields, the first log and the first table are what `expect` lines can check.
     fn view(&self, state: &Self::State, names: NodeNames) -> NodeView;
 
     /// A message for display.
     fn message_view(&self, msg: &Self::Msg, names: NodeNames) -> MessageView;
 
     /// What a message says on the stage, in up to four words or so: `vote for me? term 2`.
+    ///
+    /// Include the value that matters. Two kinds of message must never read alike.
     fn message_words(&self, msg: &Self::Msg, names: NodeNames) -> String {
         self.message_view(msg, names).kind.to_string()
     }
@@ -256,6 +312,9 @@ pub trait Protocol: Clone + 'static {
 
     /// The name of a server or client that has a job of its own: `Coordinator`. Sentences about the
     /// node use it in place of `n1`.
+    ///
+    /// Peers keep their ids. The sentences of notes and cards must read well with ids and with
+    /// names.
     fn node_name(&self, node: NodeId, names: NodeNames) -> Option<String> {
         let _ = (node, names);
         None
@@ -263,6 +322,9 @@ pub trait Protocol: Clone + 'static {
 
     /// A server's card on the stage. It may compare the server with the others, to say that a
     /// replica is behind. The drawing marks crashes and pauses.
+    ///
+    /// The first line alone should tell the story: `voted yes`. A role has room for about 12
+    /// letters, and a line for about 22. Show no identifiers, and do not iterate over a whole log.
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
         self.view(&servers.states[node.index()], servers.names).card()
     }
@@ -294,6 +356,8 @@ pub trait Protocol: Clone + 'static {
 
     /// Pictures that compare all servers, such as their logs. A crashed server appears with what is
     /// on its stable storage.
+    ///
+    /// If the data grows without bound, show its latest part.
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
         let _ = servers;
         Vec::new()
@@ -351,6 +415,13 @@ pub trait Protocol: Clone + 'static {
     }
 
     /// Checks the properties after an event at `node`. The other nodes have not changed.
+    ///
+    /// So compare that node with the others or with the monitor, and not all pairs of nodes.
+    /// Describe a finding in a plain sentence with its values, without a final stop.
+    ///
+    /// A property states what users are promised, not the rule that a flaw removes. If it depends
+    /// on the order of two events, the monitor must derive that order from the messages, because
+    /// the protocol's own timestamps may be wrong.
     fn observe(
         &self,
         monitor: &mut Self::Monitor,
@@ -539,6 +610,8 @@ impl<P: Protocol> Dashboard<P> {
     }
 
     /// Lets a request say its idempotency key.
+    ///
+    /// Use this only where keys are the subject, because it makes every request wider.
     pub const fn keys(self) -> Dashboard<P> {
         Dashboard { shows_keys: true, ..self }
     }
@@ -554,6 +627,9 @@ impl<P: Protocol> Dashboard<P> {
     }
 
     /// Adds the status line.
+    ///
+    /// It says whether a new request would succeed, and why. Give one to a system with a leader or
+    /// a quorum, and list the engine in `tests/native/outlook.rs`, which tries such a request.
     pub const fn outlook(self, outlook: Forecast<P>) -> Dashboard<P> {
         Dashboard { outlook: Some(outlook), ..self }
     }

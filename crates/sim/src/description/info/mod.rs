@@ -30,12 +30,16 @@ pub struct Info {
     /// How many clients by default, at least and at most.
     pub clients: Count,
     /// The parameters.
+    ///
+    /// With the defaults, something interesting should happen within a few seconds.
     pub params: &'static [ParamInfo],
     /// The rules that can be switched off.
     pub flaws: &'static [FlawInfo],
     /// The roles that a node can have.
     pub roles: &'static [RoleInfo],
     /// The kinds of message.
+    ///
+    /// `Request` and `Reply` are reserved for clients.
     pub messages: &'static [MessageInfo],
     /// The timers; a timer's tag is its place here.
     pub timers: &'static [TimerInfo],
