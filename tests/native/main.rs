@@ -2,6 +2,22 @@
 //!
 //! They are one executable, so the engines are compiled only once. `cargo test --test native laws`
 //! runs the tests of one module.
+//!
+//! Unit tests are beside their code. The other tests and their data are here:
+//!
+//! - `tests/native/laws`: what holds for every protocol and scenario, so a new one needs no new
+//!   test.
+//! - `tests/golden`: traces, pictures, checksums and other expected output.
+//! - `tests/regressions`: scenarios that once showed a bug in an engine.
+//! - `tests/data`: results of other programs; see its `README.md`.
+//! - `tests/links`, `tests/releases`, `tests/public_api`: what the releases have promised.
+//! - `tests/fuzz_inputs.rs`, `tests/worst_cases.rs`: damaged input, and settings at their limits.
+//! - `tests/nodes`: correct and wrong Maelstrom programs. Their tests are skipped without Go 1.21,
+//!   Python 3 or the Rust target `wasm32-wasip1`.
+//! - `tests/browser`: the built page in real browsers.
+//! - `tests/sql_servers`: compares the SQL consoles with real servers. No suite runs it.
+//! - `benches/explore`: a separate crate that the suite only lints. `cargo test --release` there
+//!   compares large models with their published counts.
 
 mod atomic_commit;
 mod ben_or;
@@ -102,6 +118,7 @@ mod verbs;
 mod walks;
 mod warnings;
 mod transaction_cards;
+mod tutorial;
 mod typed;
 mod users_texts;
 mod write_ahead_log;
