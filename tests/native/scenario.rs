@@ -627,3 +627,15 @@ fn an_action_alone_can_be_read_as_well() {
     let action = read_action(&mut Cursor::new(1, &lexed), known);
     assert_eq!(action, Ok(Action::Crash(Target::Node(NodeId(0)))));
 }
+
+#[test]
+fn true_and_false_in_a_fact_mean_yes_and_no() {
+    let text = interleave::scenario::library::find("map-reduce-dead-worker").unwrap().text;
+    let passes = |line: &str| {
+        let scenario = interleave::scenario::parse(&format!("{text}\n{line}\n")).scenario.unwrap();
+        interleave::scenario::run::run(&scenario).unwrap().failures().is_empty()
+    };
+    assert!(passes("expect at 0s n1.done = false"));
+    assert!(passes("expect at end n1.done = true"));
+    assert!(!passes("expect never n1.done = true"));
+}

@@ -45,7 +45,15 @@ pub fn pictures(mut arguments: Arguments) -> Result<(), Stop> {
     run::run(node("tests/browser/pictures.mjs").env("INTERLEAVE_BROWSER", browser))?;
     run::run(&mut node("xtask/crates.mjs"))?;
     let mut cargo = Command::new("cargo");
-    cargo.args(["test", "--locked", "--workspace", "--test=native", "manual::commands"]);
+    cargo.args([
+        "test",
+        "--locked",
+        "--workspace",
+        "--test=native",
+        "--",
+        "manual::commands",
+        "tutorial",
+    ]);
     Ok(run::run(cargo.env("UPDATE_EXPECT", "1").current_dir(run::project_root()))?)
 }
 

@@ -202,7 +202,7 @@ fn console(code: &str) -> Markup {
     }
 }
 
-/// Returns the figure of a moment, whose scenario is in the library or a file of the page.
+/// Returns the figure of a moment, whose scenario is a file of the page, a link or in the library.
 fn live_picture(moment: &Moment, image: Markup, text: &str, base: &Base) -> Result<Markup, String> {
     let mut events = events(text);
     let is_its_block = |event: &Event| match event {
@@ -211,6 +211,8 @@ fn live_picture(moment: &Moment, image: Markup, text: &str, base: &Base) -> Resu
     };
     let fragment = if events.any(|event| is_its_block(&event)) {
         fragment(&text_until(TagEnd::CodeBlock, &mut events))?
+    } else if moment.scenario.starts_with("'#/") {
+        moment.scenario.trim_matches('\'').to_string()
     } else if library::find(moment.scenario).is_some() {
         link::encode_library(moment.scenario, None)
     } else {
@@ -254,6 +256,7 @@ mod tests {
     #[test]
     fn only_a_picture_of_a_plain_moment_becomes_a_figure() {
         assert!(rendered(&picture("ping-first")).contains("#/g/ping-first"));
+        assert!(rendered(&picture("'#/g/ping-first'")).contains("\"../../#/g/ping-first\""));
         assert_eq!(
             rendered(&picture("ping-first --only spacetime")),
             "<p><img src=\"../../docs/pictures/a.svg\" alt=\"A\"></p>\n"

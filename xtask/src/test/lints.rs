@@ -7,9 +7,10 @@ use crate::tools::WASM_TARGET;
 use std::fs;
 use std::process::Command;
 
-const SCRIPT_CHECKS: [(&str, &[&str]); 2] = [
+const SCRIPT_CHECKS: [(&str, &[&str]); 3] = [
     ("lints of the scripts", &["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]),
     ("types of the scripts", &["node_modules/typescript/bin/tsc", "--project", "jsconfig.json"]),
+    ("the picture of the crates", &["xtask/crates.mjs", "--check"]),
 ];
 
 /// The languages of tests and tools besides Rust and JavaScript.

@@ -21,6 +21,7 @@ pub(super) fn holds(
     let shown = value.show(session.names());
     let is_equal = same(&shown)
         || match value {
+            Value::Bool(flag) => wanted == flag.to_string(),
             Value::PerNode(entries) if wanted.starts_with(['[', '(']) => {
                 let numbers = wanted.split(['[', '(', ',', ' ', ')', ']']);
                 let numbers = numbers.filter(|it| !it.is_empty()).map(|it| it.parse().ok());
