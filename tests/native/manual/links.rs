@@ -38,7 +38,7 @@ fn named_source_paths_exist() {
         is_named && !span.contains([' ', '*']) && !span.starts_with('/')
     };
     check_all(
-        60,
+        40,
         |page| page.spans.iter().map(String::as_str).filter(is_path).collect(),
         |_, path| {
             let fixed = path.split('<').next().unwrap_or_default();

@@ -90,6 +90,9 @@ fn sentences_say_who_does_what() {
         |page| written(&page.text).into_iter().flat_map(str::lines).collect(),
         |_, line| {
             let prose: String = line.split('`').step_by(2).collect();
+            // The target of a link is no prose either.
+            let words = prose.split(' ').map(|word| word.split("](").next().unwrap_or(word));
+            let prose = words.collect::<Vec<_>>().join(" ");
             language::vague(&prose).map_or(Ok(()), |word| Err(format!("`{word}` is vague")))
         },
     );
