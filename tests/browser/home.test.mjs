@@ -83,6 +83,7 @@ test('every scenario, system and lesson has a page that needs no program', { jav
     assert.ok(pages('lessons').length >= 12 && pages('systems').length >= 9);
     await page.goto(`${server.root}systems/raft/`);
     await page.getByRole('link', { name: 'The leader crashes. Which server takes over?' }).click();
+    await page.waitForURL(/lessons/);
     for (const answer of await page.getByText('Show the answer').all()) await answer.click();
     await page.getByText('Five servers tolerate only two failures').first().waitFor();
     await page.goto(`${server.root}scenarios/raft-figure-8/`);

@@ -122,7 +122,7 @@ test('every scenario of the manual is a live figure that waits for the reader', 
 test('the address of a heading that has moved leads to its content', { base: '/a/' }, async ({ page, server }) => {
   await page.goto(`${server.root}docs/embedding/#parameters`);
   await page.waitForURL(`${server.root}docs/embed-reference/#parameters`);
-  await page.getByRole('cell', { name: 'autosize', exact: true }).waitFor();
+  await page.getByRole('heading', { name: 'Parameters' }).waitFor();
 
   const lines = readFileSync(join(project, 'docs/redirects.txt'), 'utf8').split('\n');
   const [old, now] = lines.map((line) => line.split(' ')).find((pair) => pair.every((end) => end.startsWith('homework#')));

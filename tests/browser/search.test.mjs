@@ -59,10 +59,10 @@ test('the usual name of a topic finds its lesson', () => {
   assert.deepEqual(misses(list.map(([typed, id]) => ({ typed, pages: [`lessons/${id}/`] }))), []);
 });
 
-test('the title or the id of a system finds that system first', () => {
+test('the title of a system finds that system first', () => {
   assert.equal(firstThree('Raft')[0], 'systems/raft/');
   for (const { title, url } of items.filter(({ kind }) => kind === 'System')) {
-    for (const typed of [title, url.split('/')[1]]) assert.equal(firstThree(typed)[0], url, typed);
+    assert.equal(firstThree(title)[0], url, title);
   }
 });
 

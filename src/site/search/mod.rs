@@ -35,7 +35,7 @@ pub fn index(lessons: &[FullLesson], pages: &[Page]) -> Result<String, String> {
         title: entry.info.title.to_string(),
         about: entry.info.summary.to_string(),
         url: system_address(entry),
-        words: format!("{}, {}, {}", entry.info.title, entry.info.id, entry.family.title()),
+        words: format!("{}, {}", entry.info.title, entry.family.title()),
         text: String::new(),
     }));
     for entry in library::all() {
@@ -86,7 +86,8 @@ fn of_lesson(lesson: &FullLesson) -> Item {
 
 /// Returns an item for a page of the manual, and one for each of its sections.
 fn of_manual(part: &manual::Part) -> impl Iterator<Item = Item> {
-    part.sections().into_iter().map(|section| {
+    // The section `Next` only names other pages.
+    part.sections().into_iter().filter(|section| section.title != "Next").map(|section| {
         if section.anchor.is_empty() {
             return Item {
                 kind: "Manual",

@@ -98,15 +98,6 @@ function createSpelling(texts) {
 }
 
 /**
- * Returns true if a search is the title or the id of a system. Then that system comes first.
- * @param {string} phrase
- * @param {Item} item
- */
-function isNameOfSystem(phrase, { kind, title, url }) {
-  return kind === 'System' && [title, url.split('/')[1]].some((name) => wordsOf(name).join(' ') === phrase);
-}
-
-/**
  * Returns the address of an item, without the heading if it is a section of the manual.
  * @param {Item} item
  */
@@ -139,9 +130,10 @@ export function createSearch(items) {
     const phrase = words.join(' ');
     const boostDocument = (/** @type {number} */ id) => (named[id].has(phrase) ? NAMED_WEIGHT : KIND_WEIGHTS[items[id].kind]);
     const found = index.search(termsOf(words).join(' '), { boostDocument }).map(({ id }) => items[id]);
-    const systems = found.filter((item) => isNameOfSystem(phrase, item));
-    const ranked = [...systems, ...found];
-    const pages = ranked.map(pageOf);
-    return ranked.filter((_, at) => pages.indexOf(pages[at]) === at);
+    const titled = found.filter(({ title }) => wordsOf(title).join(' ') === phrase);
+    // A system with exactly this title comes first, and a section with it stands for its page.
+    const pages = new Set([...titled.filter(({ kind }) => kind === 'System'), ...found].map(pageOf));
+    const best = new Map([...titled, ...found].reverse().map((item) => [pageOf(item), item]));
+    return [...pages].flatMap((page) => best.get(page) ?? []);
   };
 }
