@@ -63,7 +63,7 @@ pub struct Options {
     /// Draw step N of a lesson. Give the file, link or id of the lesson as SCENARIO
     #[arg(long, value_name = "N", value_parser = values::positive, conflicts_with_all = ["at", "from", "only"])]
     step: Option<u64>,
-    /// Draw the end of this beat of the step. Beats are numbered from 1
+    /// Draw the moment after this `beat` line of the lesson's step. The first beat is number 1
     #[arg(long, requires = "step", conflicts_with = "answered", value_name = "NUMBER",
         value_parser = clap::value_parser!(u16).range(1..))]
     beat: Option<u16>,

@@ -38,7 +38,8 @@ pub struct Options {
     /// Give up after this many distinct states
     #[arg(long, value_name = "N", value_parser = values::positive, default_value_t = STATES)]
     states: u64,
-    /// The maximum number of server timeouts in a run. A late message counts as a timeout
+    /// The maximum number of server timeouts in a run. Delaying a message until a deadline has
+    /// passed also counts as a timeout
     #[arg(long, value_name = "N", value_parser = values::number, default_value_t = Bounds::default().timeouts.into())]
     timeouts: u64,
     /// The maximum number of client timeouts in a run. A client retries after each timeout

@@ -69,7 +69,7 @@ pub struct Options {
     /// the flaws
     #[arg(long, value_name = "F")]
     flaw: Option<String>,
-    /// Use long runs of at least 1,000 requests, during most of which one node is unavailable
+    /// Use long runs of at least 1,000 requests. One node misses most of these requests
     #[arg(long)]
     long: bool,
     /// Check only progress: the protocol must work without faults, and must recover from faults

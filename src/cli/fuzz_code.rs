@@ -26,8 +26,8 @@ pub struct Options {
     code: Option<String>,
     /// The kinds of fault to try, in order and separated by commas: `none`, `messages`,
     /// `partitions`, `crashes`, `clocks`, `disks`, `timed` or `five`. With `timed`, an adversary
-    /// times the other faults to the messages. `five` does the same with at least five nodes
-    /// [default: all but `disks`]
+    /// watches the messages and chooses the moments of the other faults. `five` does the same with
+    /// at least five nodes [default: all but `disks`; `five` only for three or four nodes]
     #[arg(long, value_name = "KINDS", value_delimiter = ',', value_parser = stage)]
     faults: Vec<Stage>,
 }

@@ -29,7 +29,7 @@ pub struct Options {
     /// or `-` for standard input
     #[arg(value_name = "FILE|DIR", required = true)]
     files: Vec<String>,
-    /// Test code with the seeds that start at SEED, instead of each task's own seeds
+    /// Test the students' code with seeds from SEED upwards, instead of each task's own seeds
     #[arg(long, value_name = "SEED")]
     first: Option<u64>,
     /// Which columns identify a student
@@ -39,10 +39,10 @@ pub struct Options {
 
 #[derive(Clone, Copy, ValueEnum)]
 enum ColumnsName {
-    /// Print the table of version 0.1.0, which ends with `remark` and ignores names in a platform's
-    /// export
+    /// Print the table of version 0.1.0, whose last column is `remark`. Ignore the names in a
+    /// learning platform's export
     Plain,
-    /// Add `identity` if a platform's export names the students
+    /// Add the column `identity` if a learning platform's export names the students
     Standard,
     /// Always add `identity` and `platform_id`
     Ids,

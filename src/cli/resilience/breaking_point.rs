@@ -17,7 +17,7 @@ use interleave_analysis::resilience::{
 
 const EXAMPLES: &str = "\
 The output also names the bottleneck. The exit code is 1 if the goals fail at every rate, or at the
-required rate. It is 3 if the required rate is too high to simulate.
+rate of `--require`. The exit code is 3 if that rate is too high to simulate.
 
 Examples:
   interleave breaking-point design-start-web-app --estimate

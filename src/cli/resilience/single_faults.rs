@@ -15,7 +15,8 @@ use interleave_analysis::resilience::{self, Baseline, Fault, Outcome, Question, 
 
 const EXAMPLES: &str = "\
 The faults are crashes, slow replicas and cuts between regions. The exit code is 1 if a goal breaks
-without a fault, or after a fault that you have not allowed. It is 3 if a run exceeds a limit.
+without a fault, or after a fault that `--allow` and `--allow-whole` do not cover. The exit code is
+3 if a run exceeds a limit.
 
 Example:
   interleave single-faults design-start-web-app --csv | cut -d, -f2,5";
@@ -26,12 +27,12 @@ Example:
 pub struct Options {
     #[command(flatten)]
     common: Common,
-    /// Accept that faults of this node, part or region break a goal. A part includes its nodes. Can
-    /// be repeated
+    /// Do not fail if a fault of this node, part or region breaks a goal. Naming a part also
+    /// allows faults of its nodes. Can be repeated
     #[arg(long, value_name = "NAME")]
     allow: Vec<String>,
-    /// Accept that losing all replicas of this part breaks a goal. Losing one replica must still be
-    /// survived. Can be repeated
+    /// Do not fail if losing all replicas of this part breaks a goal. The design must still survive
+    /// the loss of one replica. Can be repeated
     #[arg(long, value_name = "PART")]
     allow_whole: Vec<String>,
 }

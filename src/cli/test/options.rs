@@ -53,10 +53,11 @@ pub struct Options {
     /// The number of nodes [default: 5]
     #[arg(long, value_name = "N", value_parser = values::positive)]
     node_count: Option<u64>,
-    /// Node names, separated by commas. Only their number matters, because ids always start at `n0`
+    /// Node names, separated by commas. Only the number of names matters, because the nodes are
+    /// always called `n0`, `n1` and so on
     #[arg(short, long, alias = "node", value_name = "NAMES", value_delimiter = ',')]
     nodes: Vec<String>,
-    /// A file with one node name on each line, which adds to `--nodes`
+    /// A file with one node name on each line. These names are added to `--nodes`
     #[arg(long, value_name = "FILE")]
     nodes_file: Option<PathBuf>,
     /// How long the clients send requests
@@ -79,7 +80,8 @@ pub struct Options {
     #[arg(long, value_name = "SHAPE")]
     topology: Option<String>,
     /// The faults to inject, separated by commas: `partition`, `crash`, `pause`, `loss`,
-    /// `duplicate` or `timed`. With `timed`, an adversary times the faults to the messages
+    /// `duplicate` or `timed`. With `timed`, an adversary watches the messages and chooses the
+    /// moments of the faults
     #[arg(long, value_name = "FAULTS", value_delimiter = ',', value_parser = fault)]
     nemesis: Vec<Fault>,
     /// The mean time between two faults of the same kind
