@@ -42,7 +42,8 @@ use interleave_sim::session::{LinkConditions, Recovery, Setup, Watch};
 use interleave_sim::untimed::{self, InFlight};
 
 /// The maximum number of requests, commands, starts and lost disks in a search: a state has a bit for each.
-const MAX_REQUESTS: usize = 64;
+#[doc(hidden)]
+pub const MAX_REQUESTS: usize = 64;
 
 /// How often each kind of event may happen in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -18,6 +18,7 @@ use interleave::scenario::{limits as scenario, link};
 use interleave::sim::{self, load, memory};
 use interleave::types::{SECOND, Time};
 use interleave::{check, draw, spec};
+use interleave_analysis::explore::schedules;
 use interleave_analysis::sweep;
 use interleave_design as design;
 use interleave_exercise::{diagram, schedule};
@@ -130,6 +131,7 @@ fn runs(t: &mut Tables) {
     t.count("branches of a run (the oldest unused branch is removed)", sim::tree::MAX_BRANCHES);
     t.row("memory for all runs in the browser", on_target(memory::BUDGET, 32));
     t.row("memory for all runs on a 64-bit command line", on_target(memory::BUDGET, 64));
+    t.count("requests and commands in an exhaustive search", schedules::MAX_REQUESTS);
     t.count("frames of a GIF (the end of a longer run plays faster)", cli::GIF_FRAMES);
     t.count("characters in a Mermaid diagram (the rest is cut off)", formats::mermaid::MAX_TEXT);
 }
