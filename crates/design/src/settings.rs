@@ -78,9 +78,9 @@ const POLICIES: &[&str] =
     &["round_robin", "weighted", "random", "least_connections", "two_choices", "hash"];
 
 settings! {
-    /// The regions. Replicas are assigned to them in turn.
+    /// The regions over which the replicas are spread, starting with the first region.
     IN: "in" "Regions" = "" in Form::Regions;
-    /// The part is near every region and survives the loss of any, like a CDN.
+    /// The part is close to every region, like a CDN, and survives the loss of any region.
     GLOBAL: "global" "Outside all regions" = "off" in Form::Flag;
     /// How many nodes do the same work.
     REPLICAS: "replicas" "Replicas" = "1" in NODES;
@@ -90,7 +90,7 @@ settings! {
 
     /// How the balancer picks a server.
     POLICY: "policy" "Policy" = "round_robin" in Form::Words(POLICIES);
-    /// The time between health checks. A server that misses two gets no requests.
+    /// The time between health checks. A server that misses two checks gets no requests.
     CHECK: "check" "Health check" = "1s" in Form::Time(50 * MILLISECOND, MINUTE), or off;
     /// The rate limit of a replica, per second. Further requests are refused.
     LIMIT: "limit" "Rate limit" = "off" in Form::Count(1, 100_000), or off;
@@ -99,13 +99,15 @@ settings! {
     WORKERS: "workers" "Workers" = "16" in Form::Count(1, 10_000);
     /// How many requests can wait at a node. More are refused.
     QUEUE: "queue" "Queue" = "100" in Form::Count(0, MAX_QUEUE);
-    /// The median time for a request, without its calls. `exp(5ms)` is exponential with that mean.
+    /// The median time for a request, without its calls. Write `exp(5ms)` for exponential times
+    /// with a mean of 5 ms.
     TIME: "time" "Own work" = "5ms" in Form::Work(10, MINUTE);
     /// The 99th percentile of `time`. With `off`, the time does not vary.
     P99: "p99" "Own work, p99" = "off" in Form::Time(10, MINUTE), or off;
     /// The share of requests that fail after the work.
     ERRORS: "errors" "Errors" = "0%" in Form::Share(0);
-    /// A worker waits for the calls that it makes. With `off`, it is free after its own work.
+    /// A worker stays busy until its calls are answered. With `off`, the worker is free after its
+    /// own work.
     BLOCKING: "blocking" "Workers wait for calls" = "on" in Form::Flag;
     /// Turns on autoscaling, up to this number of replicas.
     MAX: "max" "Autoscale up to" = "off" in NODES, or off;
@@ -124,7 +126,7 @@ settings! {
     TTL: "ttl" "Time to live" = "60s" in Form::Time(MILLISECOND, 60 * MINUTE), or off;
     /// Only one request fetches a missing key, and the others wait for it.
     COALESCE: "coalesce" "Coalesce misses" = "off" in Form::Flag;
-    /// The time for a lookup. A replica does one at a time.
+    /// The time for a lookup. A replica does one lookup at a time.
     LOOKUP_TIME: "time" "Lookup time" = "50us" in Form::Work(10, MINUTE);
 
     /// How many copies there are besides the primary.
@@ -133,7 +135,7 @@ settings! {
     SHARDS: "shards" "Shards" = "1" in Form::Count(1, 26);
     /// How many queries a node runs at once.
     CONNECTIONS: "connections" "Connections" = "10" in Form::Count(1, 10_000);
-    /// The median time of a query. `exp(5ms)` is exponential with that mean.
+    /// The median time of a query. Write `exp(5ms)` for exponential times with a mean of 5 ms.
     QUERY_TIME: "time" "Query time" = "5ms" in Form::Work(10, MINUTE);
     /// The 99th percentile of `time`. With `off`, the time does not vary.
     QUERY_P99: "p99" "Query time, p99" = "off" in Form::Time(10, MINUTE), or off;
@@ -145,29 +147,31 @@ settings! {
     APPLY: "apply" "Time to apply a write" = "" in Form::Time(0, MINUTE);
     /// A write is answered only when the replicas have applied it.
     SYNC: "sync" "Synchronous" = "off" in Form::Flag;
-    /// After this long without a report from the primary, a replica replaces it.
+    /// If the primary is silent for this long, a replica becomes the new primary.
     FAILOVER: "failover" "Failover after" = "2s" in Form::Time(SECOND, 10 * MINUTE), or off;
 
     /// How many messages a replica holds for each consumer. More are refused.
     QUEUE_CAPACITY: "capacity" "Messages" = "10000" in Form::Count(1, MAX_QUEUE);
     /// How long a consumer may take before the message is delivered again.
     REDELIVERY: "redelivery" "Redeliver after" = "5s" in WAIT;
-    /// After this many failed deliveries, a message is a dead letter.
+    /// After this many failed deliveries, the queue sets a message aside as a dead letter.
     DELIVERIES: "deliveries" "Deliveries" = "3" in Form::Count(1, 100);
 
     /// How long the caller waits for each attempt.
     TIMEOUT: "timeout" "Timeout" = "1s" in WAIT;
-    /// How often the caller repeats a failed attempt.
+    /// How many times the caller retries after a failed attempt.
     RETRIES: "retries" "Retries" = "0" in Form::Count(0, 10);
     /// The wait before the first retry. It doubles with each retry.
     BACKOFF: "backoff" "Backoff" = "off" in WAIT, or off;
-    /// The caller waits for a random part of the backoff.
+    /// Each wait before a retry is a random fraction of the backoff.
     JITTER: "jitter" "Jitter" = "on" in Form::Flag;
-    /// Retries stop when 5 of 10 tokens are spent. A failure costs 1, a success earns 0.1.
+    /// The caller has 10 tokens, and retries only while more than 5 are left. A failure costs
+    /// 1 token, and a success earns 0.1.
     BUDGET: "budget" "Retry budget" = "off" in Form::Flag;
-    /// When 5 of the last 10 attempts have failed, calls fail at once for this long.
+    /// When 5 of the last 10 attempts have failed, the breaker opens for this long. While it is
+    /// open, calls fail at once.
     BREAKER: "breaker" "Circuit breaker" = "off" in WAIT, or off;
-    /// How many calls a replica may have open. More fail at once.
+    /// How many unanswered calls a replica may have. Further calls fail at once.
     BULKHEAD: "bulkhead" "Bulkhead" = "off" in Form::Count(1, 10_000), or off;
 
     /// Whether the call reads or writes. With `same`, it does what the request does.
@@ -176,7 +180,8 @@ settings! {
     FOR: "for" "Only for" = "" in Form::Requests;
     /// The share of requests that make the call.
     CHANCE: "chance" "Chance" = "100%" in Form::Share(1);
-    /// The call follows the previous call, runs in parallel with it, or is not awaited.
+    /// `sequence` starts after the previous call, and `parallel` together with it. With `async`,
+    /// the request does not wait for the call.
     MODE: "mode" "Order" = "sequence" in Form::Words(&["sequence", "parallel", "async"]);
     /// How many copies of the call are made at once.
     TIMES: "times" "Times" = "1" in Form::Count(1, 100);
@@ -184,7 +189,7 @@ settings! {
     OPTIONAL: "optional" "Optional" = "off" in Form::Flag;
     /// Reads try this cache first, and fill it after a miss. Writes remove their key from it.
     CACHE: "cache" "Cache" = "" in Form::Cache;
-    /// The weight of each server of the callee, for the policy `weighted`.
+    /// The weight of each replica of the called part, if the balancer's policy is `weighted`.
     WEIGHT: "weight" "Weight" = "1" in Form::Count(1, 100);
 
     /// The share of all requests. Kinds without a share split the rest equally.

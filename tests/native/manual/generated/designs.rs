@@ -18,7 +18,7 @@ pub fn parts() -> String {
         if !guards.is_empty() {
             let names: Vec<&str> = guards.iter().map(|setting| setting.name).collect();
             text += &format!(
-                "\nA `{}` line can also set these for all its calls: `{}`.\n",
+                "\nA `{}` line can also set these defaults for its calls: `{}`.\n",
                 kind.word(),
                 names.join("`, `")
             );

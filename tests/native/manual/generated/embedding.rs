@@ -43,20 +43,17 @@ const DESCRIPTIONS: [(&str, &str); PARAMS.len()] = [
         "edit",
         "With `0`, the reader can watch, step through and inspect the run, but not change it.",
     ),
-    ("links", "With `0`, no link leads out of the frame."),
+    ("links", "With `0`, the figure shows no links to other pages."),
     ("keys", "With `off`, shortcuts that are a single character are disabled."),
-    (
-        "lang",
-        "The language of the laboratory. Any language other than English falls back to English.",
-    ),
+    ("lang", "The language of the laboratory. Only English is available."),
     ("layout", "The initial arrangement of the nodes. `auto` uses the scenario's arrangement."),
     ("motion", "`reduce` turns animations off. `auto` follows the reader's system."),
     ("palette", "`contrast` uses stronger colours and lines."),
     (
         "present",
         "With `1`, uses large type for slides. PageDown, PageUp and the arrow keys move between \
-         captions, or between the sentences and tasks of a lesson. At either end, the keys return \
-         to the embedding page.",
+         captions, or between the sentences and tasks of a lesson. Before the first caption and \
+         after the last, these keys go to the embedding page.",
     ),
     ("api", "With `1`, the embedding page can send commands and receive events."),
     ("autosize", "With `1`, the frame reports its preferred height to the embedding page."),
@@ -68,7 +65,10 @@ pub fn parameters() -> String {
         assert_eq!(param.name, name);
         let values = match param.kind {
             Kind::Flag | Kind::Words(_) => format!("`{}`", param.values.replace(", ", "`, `")),
-            Kind::Number(..) | Kind::Free => param.values.to_string(),
+            Kind::Number(..) | Kind::Free => match param.values.strip_prefix("a list of ") {
+                Some(words) => format!("any of `{}`", words.replace(", ", "`, `")),
+                None => param.values.to_string(),
+            },
         };
         // `full; min with embed` reads as `full (min with embed)`.
         let default = match param.default.split_once("; ") {

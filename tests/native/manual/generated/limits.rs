@@ -256,7 +256,7 @@ fn maelstrom(t: &mut Tables) {
     t.area(
         "Maelstrom programs",
         "A program fails the test if it exceeds a limit on time, output or memory. \
-         A report leaves out what does not fit, and says so.",
+         A report that exceeds its limits is shortened, and says so.",
     );
     // Maelstrom's services take the place of one node.
     t.count("nodes", workload.servers.max - 1);
@@ -282,7 +282,7 @@ fn lessons(t: &mut Tables) {
         "Lessons and courses",
         "If a lesson or a course is too large for a link, share it as a file. The conditions of a \
          step are its lines `fact`, `choice`, `and`, `fails when`, `wrong`, `may change` and \
-         `may add`. In a checked run, the code of the nodes may work for about one second.",
+         `may add`. When Interleave checks a run, your own code may compute for about one second.",
     );
     t.row("size of a lesson or a course", bytes(lesson::read::BYTES_MAX));
     t.count("lessons in a course", lesson::course::LESSONS_MAX);
@@ -303,8 +303,8 @@ fn hand_ins(t: &mut Tables) {
          of one student is refused, the other students are still graded.",
     );
     t.row("size of the file, and of each file inside it", bytes(inbox::FILE_MAX));
-    t.row("unpacked size of all its archives", bytes(inbox::UNPACKED_MAX));
-    t.row("files and hand-ins inside it", format!("{} each", number(inbox::ENTRIES_MAX)));
+    t.row("unpacked size of all archives in the file", bytes(inbox::UNPACKED_MAX));
+    t.row("files and hand-ins inside the file", format!("{} each", number(inbox::ENTRIES_MAX)));
     t.count("nesting depth of archives and mails", inbox::DEPTH_MAX);
     t.count("parts of a mail", inbox::PARTS_MAX);
     t.count("nesting depth of the parts of a mail", inbox::NESTING_MAX);
@@ -332,8 +332,8 @@ fn both(command_line: String, browser: String) -> String {
 fn histories(t: &mut Tables) {
     t.area(
         "Histories",
-        "A check that runs out of states or memory is undecided. \
-         Long histories get more states than the table shows.",
+        "The checker searches through possible states. If it reaches the limit on states or \
+         memory, its verdict is *undecided*. For long histories, the limit on states is higher.",
     );
     let size = both(bytes(cli::HISTORY_BYTES), bytes(formats::MAX_HISTORY));
     t.row("size of a history, after unpacking", size);
@@ -350,7 +350,7 @@ fn logs(t: &mut Tables) {
     t.row("size of a log", both(bytes(cli::LOG_BYTES), bytes(formats::MAX_LOG)));
     t.row("events", both(number(cli::LOG.events), number(LogLimits::PAGE.events)));
     t.row("hosts", both(number(cli::LOG.hosts), number(LogLimits::PAGE.hosts)));
-    t.count("events multiplied by hosts", cli::LOG.clock_entries);
+    t.count("number of events times number of hosts", cli::LOG.clock_entries);
     t.count("errors reported for one log", formats::MAX_FAULTS);
 }
 
