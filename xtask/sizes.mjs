@@ -1,10 +1,10 @@
 // Prints the size of a first visit, uncompressed and as a browser downloads it (gzip), and the hashes
-// of its inline scripts for the content security policy of a host.
+// of the site's inline scripts for the content security policy of a host.
 // Usage: node xtask/sizes.mjs DIRECTORY
-import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { scriptHashes } from './hashes.mjs';
 import { isLater } from './later.mjs';
 
 const directory = process.argv[2] ?? 'dist';
@@ -25,8 +25,4 @@ for (const { path, bytes, gzip } of rows) {
   console.log(`${String(bytes).padStart(10)}${String(gzip).padStart(10)}  ${path}`);
 }
 
-const page = join(directory, 'index.html');
-const html = existsSync(page) ? readFileSync(page, 'utf8') : '';
-for (const [, script] of html.matchAll(/<script(?![^>]*\ssrc=)[^>]*>([\s\S]*?)<\/script>/g)) {
-  console.log(`'sha256-${createHash('sha256').update(script).digest('base64')}'`);
-}
+console.log(scriptHashes(directory).join('\n'));

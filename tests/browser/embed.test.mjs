@@ -1,10 +1,10 @@
 // The page in a frame of another site: parameters of the address, messages between the two pages,
 // and isolation from the embedding page.
 
-import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text as read } from 'node:stream/consumers';
+import { scriptHashes } from '../../xtask/hashes.mjs';
 import { hearOut } from './beats.mjs';
 import { assert, dist, more, project, test } from './support.mjs';
 
@@ -409,12 +409,8 @@ test('the link to the full page keeps all interventions', async ({ open, app, pa
 /** The policy of the documentation, with the hashes of this build. */
 function policy() {
   const docs = readFileSync(join(project, 'docs/guides/hosting.md'), 'utf8');
-  const html = readFileSync(join(dist, 'index.html'), 'utf8');
-  const inline = [...html.matchAll(/<script(?![^>]*\ssrc=)[^>]*>([\s\S]*?)<\/script>/g)];
-  const hashes = inline.map(([, script]) =>
-    `'sha256-${createHash('sha256').update(script).digest('base64')}'`);
   return docs.match(/default-src[\s\S]+?worker-src .*/)[0]
-    .replace(/\s+/g, ' ').replace('HASHES', hashes.join(' '));
+    .replace(/\s+/g, ' ').replace('HASHES', scriptHashes(dist).join(' '));
 }
 const strict = { base: '/a/b/', headers: { 'content-security-policy': policy() } };
 
@@ -430,6 +426,12 @@ test('below a path and under the policy that the documentation gives', strict, a
   ]);
   assert.match(await read(await download.createReadStream()), /crash leader/);
   assert.ok(server.requests.every((path) => path.startsWith('/a/b/')));
+});
+
+test('the other pages of the site run under the same policy', strict, async ({ page, server }) => {
+  await page.addInitScript(() => addEventListener('securitypolicyviolation', (event) => reportError(new Error(event.violatedDirective))));
+  for (const path of ['course/', 'lessons/who-is-in-charge/', 'docs/', 'systems/raft/']) await page.goto(server.root + path);
+  await page.frameLocator('iframe').locator('#app[data-status=playing]').waitFor();
 });
 
 test('in a sandbox under the same policy', { ...strict, sandbox: 'allow-scripts' }, async ({ open, app }) => {
