@@ -51,12 +51,13 @@ Examples:
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
-    /// A protocol, `all`, or a scenario with your own code
+    /// What to test: a built-in protocol, or `all` for every built-in protocol. To test your own
+    /// code, give a workload such as `own_kv`, or a scenario with JavaScript or a WASI module
     #[arg(value_name = "PROTOCOL|all")]
     protocol: String,
     #[arg(long, value_name = "N", value_parser = values::positive, help = format!(
-        "The number of runs for each protocol [default: {}; {} with `--long` or `--progress`; \
-         {} for each kind of fault with your own code]",
+        "The number of runs. A built-in protocol gets {} runs by default, or {} with `--long` or \
+         `--progress`. Your own code gets this many runs for each kind of fault, by default {}",
         fuzz::SEEDS,
         fuzz::LONG_SEEDS,
         user_code::RUNS,

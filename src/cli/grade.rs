@@ -39,8 +39,8 @@ pub struct Options {
 
 #[derive(Clone, Copy, ValueEnum)]
 enum ColumnsName {
-    /// Print the table of version 0.1.0, whose last column is `remark`. Ignore the names in a
-    /// learning platform's export
+    /// Never add `identity` or `platform_id`, and ignore the names in a learning platform's export.
+    /// Version 0.1.0 printed this table
     Plain,
     /// Add the column `identity` if a learning platform's export names the students
     Standard,

@@ -53,8 +53,8 @@ pub struct Options {
     /// The initial value of all keys, or of one key. Can be repeated [default: nil]
     #[arg(long, value_name = "[KEY=]VALUE")]
     initial: Vec<String>,
-    /// How to read a failed compare-and-set. With `no-effect`, it says nothing about the value.
-    /// With `mismatch`, it found a different value, as in Porcupine
+    /// What a failed compare-and-set means. With `no-effect`, the key may have had any value. With
+    /// `mismatch`, the key did not have the expected value, as in Porcupine
     #[arg(
         long,
         value_name = "no-effect|mismatch",

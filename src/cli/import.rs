@@ -23,7 +23,7 @@ Examples:
   interleave run ping-first --shiviz > ping.log
   interleave import ping.log --trace";
 
-/// Check a log with vector clocks in ShiViz or GoVector format
+/// Read a ShiViz or GoVector log, and print a summary or its errors
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {

@@ -35,8 +35,8 @@ pub struct Options {
     /// of the run]
     #[arg(long, value_name = "T", value_parser = units::read_time)]
     at: Option<Time>,
-    /// If the scenario compares two runs, pick the request in the second run. Both runs are still
-    /// shown
+    /// If the scenario compares two runs, apply `--request` to the second run instead of the first.
+    /// The output shows the chosen request in both runs
     #[arg(long)]
     second: bool,
     /// Print the result as JSON

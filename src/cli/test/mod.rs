@@ -56,7 +56,8 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let usual = || format!("store/{}{suffix}.html", tested.workload().name).into();
     let report: PathBuf = options.output.clone().unwrap_or_else(usual);
     let words = Vec::from_iter(env::args_os().skip(1).map(|word| word.display().to_string()));
-    let lines = [summary.lines(), vec![format!("`interleave {}`", words.join(" "))]].concat();
+    let command = format!("The command was `interleave {}`.", words.join(" "));
+    let lines = [summary.lines(), vec![command]].concat();
     let html = maelstrom::html(&tested, story, summary.word(), &lines);
     // A run that passes leaves the last failure for `--replay`.
     let has_passed = matches!(summary.judgement, Judgement::Passed);

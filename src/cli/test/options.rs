@@ -118,8 +118,8 @@ pub struct Options {
     /// The seed for requests, faults and delays [default: random]
     #[arg(long, value_name = "N", value_parser = values::number, help_heading = "Beyond Maelstrom")]
     pub seed: Option<u64>,
-    /// How long a change may take to reach every node. The test waits this long before its final
-    /// reads
+    /// The time that the nodes get to spread an acknowledged update. A later read must include the
+    /// update. The test also waits this long before its final reads
     #[arg(long, value_name = "SECONDS", value_parser = seconds, default_value = "10", help_heading = "Beyond Maelstrom")]
     settle: Time,
     /// Run a WASI module with the workload, nodes and actions of a scenario, such as a saved

@@ -143,6 +143,10 @@ impl Summary {
             Some(_) => lines.push(
                 "This run does not repeat, because processes run in real time. That of a WASI module would.".into(),
             ),
+            None if self.tests > 1 => lines.push(format!(
+                "To repeat only test {}, use `--seed {seed}` without `--test-count`.",
+                self.tests
+            )),
             None if self.tests > 0 => lines.push(format!("It repeats with `--seed {seed}`.")),
             None => {}
         }
