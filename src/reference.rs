@@ -81,7 +81,8 @@ pub fn tables(entry: &Entry) -> Vec<Table> {
         row([parameter.name, &default, &parameter.allowed_in_words()], parameter.doc)
     });
     let commands = info.commands.iter().map(|it| row([&command_form(it)], it.doc));
-    let operations = entry.service.ops.iter().map(|op| {
+    let is_refused = |name: &str| entry.workload.is_some_and(|it| it.refused.contains(&name));
+    let operations = entry.service.ops.iter().filter(|op| !is_refused(op.name)).map(|op| {
         row([format!("{} {}", op.name, op.args.join(" ").to_uppercase()).trim_end()], op.doc)
     });
     let roles = info.roles.iter().map(|role| row([role.id, role.plural], role.doc));
@@ -175,7 +176,7 @@ pub fn parameters(entry: &Entry) -> Vec<Parameter> {
         Parameter { name, doc, kind }
     };
     let servers = match info.servers.max + info.clients.max > MAX_NODES {
-        true => "The number of servers. Each client takes the place of one within the maximum.",
+        true => "The number of servers. Servers and clients together can be at most 64.",
         false => "The number of servers.",
     };
     let mut all = vec![count("nodes", servers, info.servers)];

@@ -17,6 +17,8 @@ pub struct WorkloadInfo {
     pub example: &'static str,
     /// The body of each request, with that of its answer.
     pub bodies: &'static [[&'static str; 2]],
+    /// The operations of its service that Maelstrom lacks. They parse, but never reach the code.
+    pub refused: &'static [&'static str],
     /// True if each call is a transaction.
     pub has_transactions: bool,
     /// The operation that shows what a node knows after so many random operations.

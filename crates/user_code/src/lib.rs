@@ -105,6 +105,7 @@ const fn info_of<W: Workload>() -> WorkloadInfo {
         name: W::NAME,
         example: W::EXAMPLE,
         bodies: W::BODIES,
+        refused: W::REFUSED,
         has_transactions: W::CALLS_ARE_TRANSACTIONS,
         probe: |params, calls| W::print_op(&W::probe(params, calls)),
         is_like_probe: |params, op| {

@@ -9,26 +9,27 @@ use interleave_sim::kinds::NAMED;
 
 interleave_sim::params! {
     pub struct Param {
-        /// How long a change may take to reach every node, and the nodes to get over a fault.
+        /// The time that nodes get to spread an update, or to recover after a fault.
         SETTLE: Duration = "settle" { default: 2 * SECOND, bounds: 100 * MILLISECOND..=60 * SECOND },
-        /// Which nodes must answer: those of a cluster without faults, those that reach a majority,
-        /// every running one, or none.
+        /// Which nodes must answer. `calm`: all nodes, while there are no faults. `majority`: also,
+        /// during faults, nodes that reach a majority. `total`: every running node, at all times.
         AVAILABLE: Choice<Available> = "available" {
             "calm" => Available::Calm,
             "majority" => Available::Majority,
             "total" => Available::Total,
             "none" => Available::None,
         },
-        /// The most messages between nodes for each operation, in a run without faults.
+        /// The limit on messages between nodes per operation, in a run without faults.
         MESSAGES: Count = "messages" { default: 1_000, bounds: 0..=100_000 },
-        /// Whether the last node runs no code, and is `lin-kv`, `seq-kv`, `lww-kv` and `lin-tso` instead.
+        /// Whether the last node provides the services `lin-kv`, `seq-kv`, `lww-kv` and `lin-tso`
+        /// instead of running your code.
         SERVICES: Flag = "services" { default: false },
-        /// Whether the code stops at slips that JavaScript lets pass, such as `NaN` in a message,
-        /// whether its `console.assert` counts, whether writes in a row may share a key, and whether
-        /// transactions get a search at the end.
+        /// Enables stricter tests. Mistakes that JavaScript ignores, such as `NaN` in a message,
+        /// stop the node. A failed `console.assert` is a violation. Consecutive random writes may
+        /// use the same key. Transactions are checked again at the end of a run.
         STRICT: Flag = "strict" { default: true },
-        /// With `maelstrom`, random requests, error codes, the services and the starts of the nodes are as
-        /// in Maelstrom.
+        /// With `maelstrom`, random requests, error codes and services behave as in Maelstrom, and
+        /// the nodes start at different moments.
         LIKE_MAELSTROM: Choice<bool> = "inputs" {
             "simple" => false,
             "maelstrom" => true,
@@ -58,13 +59,14 @@ interleave_sim::properties! {
             title: "The code runs",
             source: "Maelstrom, doc/protocol.md",
         },
-        /// A request gets its answer, unless faults excuse the node.
+        /// The nodes answer requests as the setting `available` demands.
         Available = "available" {
             kind: Always,
             title: "Available",
             source: "The setting `available`",
         },
-        /// Without faults, 100 operations or more need no more messages each than the settings allow.
+        /// The messages per operation stay within the setting `messages`. This is checked in runs
+        /// with no faults and at least 100 operations.
         FewMessages = "few_messages" {
             kind: Always,
             title: "Few messages",
@@ -76,14 +78,15 @@ interleave_sim::properties! {
             title: "Right answers",
             source: "Maelstrom, doc/workloads.md",
         },
-        /// What was acknowledged is in every read, once it has had time to spread without faults.
+        /// Every read includes an acknowledged update, once the time `settle` has passed without
+        /// faults.
         NothingLost = "nothing_lost" {
             kind: Always,
             title: "Nothing lost",
             source: "Maelstrom, doc/workloads.md",
         },
         /// Each `node.invariant` holds for the values that the nodes show, and no `console.assert`
-        /// fails. A run without these has nothing to break.
+        /// fails. Code without invariants or assertions always passes.
         Invariants = "invariants" {
             kind: Always,
             title: "Your own invariants",
@@ -134,9 +137,9 @@ interleave_sim::timers! {
         Start = "start",
         /// A timer of the code, or the timeout of an `rpc`.
         Code = "code",
-        /// A program goes on without a message.
+        /// A Maelstrom program continues without a new message, for example after a sleep.
         Wake = "wake",
-        /// A program should have answered `init` or `topology` by now.
+        /// The deadline for a Maelstrom program's answer to `init` or `topology`.
         Setup = "setup",
     }
 }
@@ -161,7 +164,7 @@ pub const INFO: Info = Info {
             "store",
             "stores",
             Tone::Neutral,
-            "Is `lin-kv`, `seq-kv`, `lww-kv` and `lin-tso`.",
+            "Provides the services `lin-kv`, `seq-kv`, `lww-kv` and `lin-tso`.",
         ),
     ],
     messages: &[MessageInfo { id: NAMED, reply: false, doc: "A JSON body with a `type`." }],

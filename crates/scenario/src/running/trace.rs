@@ -39,6 +39,8 @@ pub fn describe_with_effects(event: &Event, names: NodeNames, info: &Info) -> St
     for note in &event.notes {
         let _ = match note.text.is_empty() {
             true => write!(out, "; {}", note.id),
+            // The texts of these notes of the user's code already begin with "sends" and "log:".
+            false if matches!(note.id, "sent" | "log") => write!(out, "; {}", note.text),
             false => write!(out, "; {}: {}", note.id, note.text),
         };
     }

@@ -28,13 +28,13 @@ impl KeyPool {
         KEY_COUNT.name,
         10,
         1..=1_000,
-        "How many keys a load and the fuzzer use at a time.",
+        "How many keys random requests use at a time.",
     );
     pub const WRITES_MAX: ParamInfo = ParamInfo::count(
         WRITES_MAX.name,
         16,
         1..=10_000,
-        "The most writes to a key, after which a new key takes its place.",
+        "After this many writes to a key, random requests use a new key instead.",
     );
 
     pub fn new(params: &Params) -> KeyPool {

@@ -36,11 +36,11 @@ impl Workload for KeyValue {
         title: "Your own key-value store",
         summary: "Your code makes several nodes act like a single store.",
         params: &params_with::<{ SHARED + 2 }>(&[
-            ParamInfo::flag(CAS.name, true, "Whether a load and the fuzzer also send `cas`."),
+            ParamInfo::flag(CAS.name, true, "Whether random requests include `cas`."),
             ParamInfo::choice(
                 HAS_NUMBERS.name,
                 HAS_NUMBERS.words,
-                "The keys of a load and the fuzzer. Maelstrom's are numbers.",
+                "The kind of keys in random requests. Maelstrom uses numbers.",
             ),
         ]),
         properties: &properties::<5>(
@@ -55,6 +55,7 @@ impl Workload for KeyValue {
         ["write { key, value }", "write_ok"],
         ["cas { key, from, to }", "cas_ok, or error 22 if the value is not `from`"],
     ];
+    const REFUSED: &'static [&'static str] = &["append", "delete"];
     const EXCUSES: &'static [i64] = &[MISSING_KEY, FAILED_PRECONDITION];
     type Checker = KeyValueChecker;
 

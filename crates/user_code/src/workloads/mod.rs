@@ -37,6 +37,7 @@ pub trait Workload: Service {
     const PROTOCOL: &'static Info;
     const EXAMPLE: &'static str;
     const BODIES: &'static [[&'static str; 2]];
+    const REFUSED: &'static [&'static str] = &[];
     /// The error codes with which a node counts as available, unless it promises total availability.
     const EXCUSES: &'static [i64] = &[];
     type Checker: Checker<Op = Self::Op, Out = Self::Out>;

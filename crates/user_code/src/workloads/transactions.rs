@@ -35,12 +35,12 @@ const LISTS: Info = Info {
     params: &params_with::<{ SHARED + 4 }>(&[
         KeyPool::KEY_COUNT,
         KeyPool::WRITES_MAX,
-        ParamInfo::count(LENGTH_MAX.name, 4, 1..=32, "The most steps of a random transaction."),
+        ParamInfo::count(LENGTH_MAX.name, 4, 1..=32, "The most steps in a random transaction."),
         ParamInfo::choice(MODEL.name, MODEL.words, "The isolation level that the code promises."),
     ]),
     properties: &properties::<5>(
         "Isolated",
-        "Transactions see of each other only what the setting `consistency` allows.",
+        "The transactions meet the isolation level in the setting `consistency`.",
     ),
     ..INFO
 };

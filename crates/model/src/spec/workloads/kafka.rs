@@ -47,12 +47,12 @@ impl Service for Kafka {
             OpInfo {
                 name: "poll",
                 args: &["keys"],
-                doc: "Reads logs such as `a,b` from where the last poll ended; `a:0` names an offset.",
+                doc: "Reads new messages of keys such as `a,b`. `a:0` reads from offset 0.",
             },
             OpInfo {
                 name: "commit",
                 args: &["keys"],
-                doc: "Commits how far the last poll has come. With nothing to commit, it polls.",
+                doc: "Commits the offsets of the last poll. If there are none, the client polls.",
             },
             OpInfo { name: "list", args: &["keys"], doc: "Lists the committed offsets." },
         ],

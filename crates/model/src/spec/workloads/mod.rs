@@ -80,7 +80,7 @@ impl Service for UniqueIds {
         id: "unique_ids",
         title: "Unique ids",
         promise: Consistency::Linearizable,
-        ops: &[OpInfo { name: "generate", args: &[], doc: "Asks for an id that nobody has." }],
+        ops: &[OpInfo { name: "generate", args: &[], doc: "Asks for a new, unique id." }],
     };
     const UNJUDGED: &'static [&'static str] = &["generate"];
     type Op = ();
