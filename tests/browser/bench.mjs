@@ -920,7 +920,7 @@ function table(group) {
       const verdict = kept === undefined ? '' : kept ? 'kept' : '**missed**';
       return `| ${what} | ${result} | ${budget} | ${verdict} |`;
     });
-  return ['| what | measured | budget | |', '|---|---|---|---|', ...lines].join('\n');
+  return ['| what | measured | budget | result |', '|---|---|---|---|', ...lines].join('\n');
 }
 
 /** Writes the tables of the groups that were measured into the manual. */

@@ -1,9 +1,10 @@
 //! Turns the links of the manual, which lead to files of the project, into addresses of the site.
 
 use super::INDEX;
+use crate::{lesson, scenario};
 
 /// The site of `cargo xtask serve`. A link to it leads to the site that shows the manual.
-const LOCAL_SITE: &str = "http://127.0.0.1:8080/";
+pub const LOCAL_SITE: &str = "http://127.0.0.1:8080/";
 
 /// The page on which a link stands.
 pub struct Base<'a> {
@@ -72,6 +73,15 @@ fn on_site(path: &str) -> Option<String> {
 pub fn stem(path: &str) -> &str {
     let name = path.rsplit('/').next().unwrap_or(path);
     name.split('.').next().unwrap_or(name)
+}
+
+/// Returns the title of the lesson or the scenario in a file.
+pub fn title(path: &str) -> Option<String> {
+    if path.ends_with(".scenario") {
+        return Some(scenario::library::find(stem(path))?.summary()?.title.to_string());
+    }
+    let (_, text) = lesson::library::TEXTS.iter().find(|(id, _)| *id == stem(path))?;
+    text.lines().find_map(|line| line.strip_prefix("title: ")).map(String::from)
 }
 
 /// Returns the id of the system whose engine begins in this file.

@@ -3,7 +3,7 @@
 use maud::{Markup, PreEscaped, html};
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
-use super::links::Base;
+use super::links::{self, Base};
 use crate::scenario::{library, link, parse_full};
 use crate::site::layout;
 
@@ -100,56 +100,63 @@ pub fn render(text: &str, base: &Base) -> Result<Markup, String> {
     let mut rest = all.iter().cloned();
     let mut shown = Vec::new();
     let raw = |markup: Markup| Event::Html(markup.into_string().into());
-    // A link without an address becomes plain text.
-    let mut is_link_dropped = false;
     while let Some(event) = rest.next() {
-        let event = match event {
+        match event {
             Event::Start(Tag::Heading { level, classes, attrs, .. }) => {
-                let id = anchor(&text_until(TagEnd::Heading(level), &mut rest.clone()));
-                Event::Start(Tag::Heading { level, id: Some(id.into()), classes, attrs })
+                let id = Some(anchor(&text_until(TagEnd::Heading(level), &mut rest.clone())).into());
+                shown.push(Event::Start(Tag::Heading { level, id, classes, attrs }));
             }
-            Event::Start(Tag::Link { link_type, dest_url, title, id }) => {
-                let Some(address) = base.address(&dest_url) else {
-                    is_link_dropped = true;
-                    continue;
-                };
-                Event::Start(Tag::Link { link_type, dest_url: address.into(), title, id })
-            }
-            Event::End(TagEnd::Link) if is_link_dropped => {
-                is_link_dropped = false;
-                continue;
+            Event::Start(Tag::Link { dest_url, .. }) => {
+                let inside = rest.by_ref().take_while(|it| *it != Event::End(TagEnd::Link));
+                shown.push(raw(hyperlink(&dest_url, inside.collect(), base)));
             }
             Event::Start(Tag::Image { dest_url, .. }) => {
                 let alt = text_until(TagEnd::Image, &mut rest);
-                let moment = moments.iter().find(|it| dest_url.ends_with(&format!("/{}", it.file)));
                 let image = image(&base.address(&dest_url).unwrap_or_default(), &alt);
-                match moment {
-                    Some(moment) => raw(live_picture(moment, image, text, base)?),
-                    None => raw(image),
+                match moments.iter().find(|it| dest_url.ends_with(&format!("/{}", it.file))) {
+                    Some(moment) => shown.push(raw(live_picture(moment, image, text, base)?)),
+                    None => shown.push(raw(image)),
                 }
             }
             Event::Start(Tag::CodeBlock(kind)) => {
                 let code = text_until(TagEnd::CodeBlock, &mut rest);
-                raw(block(fence(&kind), &code, &moments, base)?)
+                shown.push(raw(block(fence(&kind), &code, &moments, base)?));
             }
             // A wide table scrolls, also by keys.
-            Event::Start(Tag::Table(columns)) => {
-                shown.push(Event::Html("<div class=\"table\" tabindex=\"0\">".into()));
-                Event::Start(Tag::Table(columns))
+            Event::Start(Tag::Table(_)) => {
+                shown.extend([Event::Html("<div class=\"table\" tabindex=\"0\">".into()), event]);
             }
-            Event::End(TagEnd::Table) => {
-                shown.push(event);
-                Event::Html("</div>".into())
-            }
+            Event::End(TagEnd::Table) => shown.extend([event, Event::Html("</div>".into())]),
+            // A long name may break behind an underscore, so that it fits a narrow column.
+            Event::Code(code) => shown.push(raw(html! {
+                code { @for part in code.split_inclusive('_') { (part) @if part.ends_with('_') { wbr; } } }
+            })),
             // Comments are for the tests and the search.
-            Event::Html(_) => continue,
-            event => event,
-        };
-        shown.push(event);
+            Event::Html(_) => {}
+            event => shown.push(event),
+        }
     }
-    let mut body = String::new();
-    pulldown_cmark::html::push_html(&mut body, shown.into_iter());
-    Ok(PreEscaped(body))
+    Ok(to_html(shown))
+}
+
+fn to_html(events: Vec<Event>) -> Markup {
+    let mut html = String::new();
+    pulldown_cmark::html::push_html(&mut html, events.into_iter());
+    PreEscaped(html)
+}
+
+/// Returns a link, or only its text if its file has no address. The id of a lesson or a scenario
+/// becomes its title.
+fn hyperlink(target: &str, inside: Vec<Event>, base: &Base) -> Markup {
+    let title = match &inside[..] {
+        [Event::Code(id)] if links::stem(target) == &**id => links::title(target),
+        _ => None,
+    };
+    let text = title.map_or_else(|| to_html(inside), |title| html! { (title) });
+    let Some(address) = base.address(target) else { return text };
+    // The reader follows a guide in the laboratory, and needs both.
+    let window = target.starts_with(links::LOCAL_SITE).then_some("_blank");
+    html! { a href=(address) target=[window] { (text) } }
 }
 
 /// Returns the words after the opening fence of a block.
@@ -261,6 +268,14 @@ mod tests {
             rendered(&picture("ping-first --only spacetime")),
             "<p><img src=\"../../docs/pictures/a.svg\" alt=\"A\"></p>\n"
         );
+    }
+
+    #[test]
+    fn a_link_shows_the_title_in_place_of_an_id() {
+        let file = "../../crates/lesson/lessons/consensus/who-is-in-charge.md";
+        let html = rendered(&format!("[`who-is-in-charge`]({file}), [*it*]({file})"));
+        let start = "<a href=\"../../lessons/who-is-in-charge/\">";
+        assert_eq!(html, format!("<p>{start}Who is in charge?</a>, {start}<em>it</em></a></p>\n"));
     }
 
     #[test]

@@ -59,6 +59,7 @@ pub fn index(lessons: &[FullLesson], pages: &[Page]) -> Result<String, String> {
         text: String::new(),
     }));
     items.extend(manual::parts()?.iter().flat_map(of_manual));
+    items.extend(pages.iter().filter(|page| page.path.matches('/').count() == 1).map(of_index));
     for (number, line) in (1..).zip(PRODUCTS.lines()) {
         if !line.is_empty() && !line.starts_with('#') {
             let item = of_product(line, pages);
@@ -81,6 +82,18 @@ fn of_lesson(lesson: &FullLesson) -> Item {
         url: lesson::address(lesson),
         words: format!("{}, {}, {}", lesson.title, lesson.topic, lesson.search.join(", ")),
         text: without_tags(&text.collect::<Vec<_>>().join(" ")),
+    }
+}
+
+/// Returns the item for the course, the systems, the manual or the glossary as a whole.
+fn of_index(page: &Page) -> Item {
+    Item {
+        kind: "Index",
+        title: page.title.trim_end_matches(" · Interleave").to_string(),
+        about: page.description.clone(),
+        url: page.path.clone(),
+        words: page.path.trim_end_matches('/').to_string(),
+        text: String::new(),
     }
 }
 

@@ -18,7 +18,7 @@ import { stemmer } from 'stemmer';
  */
 
 const FIELD_WEIGHTS = { title: 2, words: 3, about: 1, text: 0.6 };
-const KIND_WEIGHTS = { Lesson: 2, Product: 1.2, System: 1, Definition: 0.7, Scenario: 0.7, Manual: 0.7, Section: 0.5, Challenge: 0.6 };
+const KIND_WEIGHTS = { Lesson: 2, Product: 1.2, System: 1, Definition: 0.7, Scenario: 0.7, Manual: 0.7, Index: 0.7, Section: 0.5, Challenge: 0.6 };
 /** The weight of a lesson that names the whole search among its search words, letter for letter. */
 const NAMED_WEIGHT = 3;
 const FIELDS = /** @type {(keyof typeof FIELD_WEIGHTS)[]} */ (Object.keys(FIELD_WEIGHTS));

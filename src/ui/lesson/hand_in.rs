@@ -8,6 +8,7 @@ use super::speech::{fill, say};
 use crate::lesson::language::Language;
 use crate::lesson::language::words::{self, Word};
 use crate::ui::components::files::file_name;
+use crate::ui::hooks::scroll::{self, Edge};
 use crate::ui::hooks::{browser, sandbox};
 
 /// Properties of [`HandIn`].
@@ -54,8 +55,15 @@ pub fn HandIn(props: &HandInProps) -> Html {
             sandbox::confirm(question, language.say(words::DELETE), move || onclear.emit(()));
         }
     };
+    let ontoggle = |event: Event| {
+        let form = event.target_dyn_into::<web_sys::Element>();
+        if let Some(form) = form.filter(|it| it.matches(".lesson [open]").unwrap_or_default()) {
+            scroll::align(&form, Edge::Bottom);
+            scroll::back_to(&form);
+        }
+    };
     html! {
-        <details class="hand-in" open={*is_open}>
+        <details class="hand-in" open={*is_open} {ontoggle}>
             <summary>{fill(language, words::HAND_IN, &[&score.to_string(), &tasks.to_string()])}</summary>
             <label for="hand-in-name">{say(language, words::YOUR_NAME)}</label>
             <input id="hand-in-name" type="text" autocomplete="name" maxlength="100" dir="auto"

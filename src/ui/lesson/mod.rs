@@ -213,7 +213,12 @@ fn use_attention(visit: &Visit) {
     });
     use_effect_with(visit.phase(), |_| {
         if let Some(beat) = browser::first(".beats > .beat") {
-            scroll::align(&beat, Edge::Bottom);
+            // The form for handing in follows the last beat.
+            scroll::align(
+                &browser::first(".lesson .hand-in").unwrap_or(beat.clone()),
+                Edge::Bottom,
+            );
+            scroll::back_to(&beat);
         }
     });
 

@@ -34,7 +34,7 @@ pub fn Class(props: &ClassProps) -> Html {
             <article>
                 <h3><bdi>{step.title.clone()}</bdi><small>{place(book, column)}</small></h3>
                 <div dir="auto">{Html::from_html_unchecked(question.into())}</div>
-                <ul>{for shares.iter().map(|share| bar(share, all))}</ul>
+                <ul>{for shares.iter().map(|share| bar(share, all, step.blank().is_none()))}</ul>
             </article>
         }
     };
@@ -46,13 +46,14 @@ pub fn Class(props: &ClassProps) -> Html {
     }
 }
 
-fn bar(share: &Share, all: usize) -> Html {
+/// Only choices have letters. The answers to a blank are too many.
+fn bar(share: &Share, all: usize, has_letter: bool) -> Html {
     let Share { text, answer, is_right, count, .. } = share;
     let percent = (100 * count + all / 2) / all.max(1);
     html! {
         <li class={classes!(is_right.then_some("right"))}>
             <span>
-                if let Some(answer) = answer {
+                if let Some(answer) = answer && has_letter {
                     <b>{letter(*answer)}{" "}</b>
                 }
                 <bdi>{text.clone()}</bdi>

@@ -145,6 +145,9 @@ fn cell(book: &Book, row: &Row, column: usize, onclick: Callback<MouseEvent>) ->
     let verdict =
         html! { <><span aria-hidden="true">{sign}</span><span class="sr">{class}{" "}</span></> };
     match (book.choice(row, column), &record.solution) {
+        (Some((_, text)), _) if book.task(column).blank().is_some() => html! {
+            <td {class}>{verdict}<bdi>{text.to_string()}</bdi></td>
+        },
         (Some((answer, text)), _) => html! {
             <td {class} title={text.to_string()}>{verdict}{answer.map(letter)}</td>
         },
