@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { hearOut } from './beats.mjs';
+import { fillIn, hearOut } from './beats.mjs';
 import { LESSON, packed, resultLink, submissions } from './hand_ins.mjs';
 import { assert, eventually, project, test } from './support.mjs';
 
@@ -50,6 +50,28 @@ test('a saved result that no longer holds opens again, and page and grade agree'
   await page.getByText('Your result: 2 of 3').click();
   await gradeById(fixture, 'what-does-consistent-mean', [['A', await page.locator('#hand-in-link').inputValue()]]);
   await scores(page, ['2 of 3']);
+});
+
+test('the form for handing in comes into view, and the grades show the answer to a blank in words', { viewport: { width: 1366, height: 768 } }, async (fixture) => {
+  const { open, page } = fixture;
+  const isAboveButtons = (selector) => eventually(async () => {
+    const [part, buttons] = await Promise.all([selector, '.lesson-nav'].map((each) => page.locator(each).boundingBox()));
+    assert.ok(part.y + part.height <= buttons.y, `${selector} is covered`);
+  });
+  await open({ path: 'lessons/what-happened-before-what/', query: 'step=7', hash: '' });
+  await hearOut(page);
+  for (const field of await page.locator('.blank select').all()) await field.selectOption('1');
+  await fillIn(page);
+  await page.locator('.predict [role=status]').getByText(/./).first().waitFor();
+  await page.locator('.lesson-steps button').last().click();
+  await hearOut(page);
+  await isAboveButtons('.hand-in summary');
+  await page.locator('.hand-in summary').click();
+  await isAboveButtons('#hand-in-name');
+
+  await gradeById(fixture, 'what-happened-before-what', [['A', await page.locator('#hand-in-link').inputValue()]]);
+  await page.locator('tbody td', { hasText: /e = \d/ }).waitFor();
+  assert.match(await page.locator('.shares li', { hasText: /e = \d/ }).first().innerText(), /^e = \d/);
 });
 
 test('a class of two releases is graded by the id', async (fixture) => {
