@@ -197,8 +197,8 @@ mod tests {
 
     #[test]
     fn files_of_the_project_are_linked_only_if_their_address_is_known() {
-        let link = format!("href=\"{SOURCE}/tests/data/README.md\"");
+        let link = format!("href=\"{SOURCE}/tests/data/README.md#files-of-other-projects\"");
         assert!(html_of(&pages(Some(SOURCE)).unwrap(), "contributing").contains(&link));
-        assert!(!html_of(&pages(None).unwrap(), "contributing").contains("README.md\""));
+        assert!(!html_of(&pages(None).unwrap(), "contributing").contains("README.md"));
     }
 }
