@@ -231,7 +231,7 @@ fn print(execution: &Execution, mut log: Log, trace: bool, out: &mut Out) {
     let names: Vec<&str> = hosts.iter().map(|host| &*host.name).collect();
     out.line(format!(
         "{} of {} ({}); pairs: {ordered} ordered, {concurrent} concurrent",
-        counted(log.count() as u64, "event"),
+        counted(log.count(), "event"),
         counted(names.len() as u64, "host"),
         names.join(", ")
     ));
