@@ -14,9 +14,9 @@ const DESCRIPTIONS: [(&str, &str); PARAMS.len()] = [
     ("theme", "The colour theme. `auto` follows the reader's system."),
     (
         "controls",
-        "Which buttons are shown. `min` shows the actions, the time controls, *Details*, help and \
-         *Open in full*. `none` shows no buttons, but the keys still work. If the run plays by \
-         itself, `none` becomes `min`, so that the reader can pause it.",
+        "Which buttons are shown. `min` shows the actions, the time controls, *Details*, help and, \
+         with `embed=1`, *Open in full*. `none` shows no buttons, but the keys still work. If the \
+         run plays by itself, `none` becomes `min`, so that the reader can pause it.",
     ),
     (
         "panels",
@@ -52,8 +52,8 @@ const DESCRIPTIONS: [(&str, &str); PARAMS.len()] = [
     (
         "present",
         "With `1`, uses large type for slides. PageDown, PageUp and the arrow keys move between \
-         captions, or between the sentences and tasks of a lesson. Before the first caption and \
-         after the last, these keys go to the embedding page.",
+         captions, or between the sentences and tasks of a lesson. When the figure can go no \
+         further, it passes the key press to your page, so reveal.js changes the slide.",
     ),
     ("api", "With `1`, the embedding page can send commands and receive events."),
     ("autosize", "With `1`, the frame reports its preferred height to the embedding page."),

@@ -289,7 +289,7 @@ fn lessons(t: &mut Tables) {
     t.row("size of a lesson or a course", bytes(lesson::read::BYTES_MAX));
     t.count("lessons in a course", lesson::course::LESSONS_MAX);
     t.count("steps in a lesson", lesson::read::STEPS_MAX);
-    t.count("beats in a step", lesson::read::BEATS_MAX);
+    t.count("beats (sentences) in a step", lesson::read::BEATS_MAX);
     t.count("conditions in a step", lesson::read::CHECKS_MAX);
     t.count("items in a list with `;`, or nodes in a `tap`", lesson::read::PARTS_MAX);
     t.count("events in a checked run", lesson::EVENTS_MAX);

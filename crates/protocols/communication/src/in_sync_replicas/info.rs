@@ -17,7 +17,7 @@ const REPLICATION: &str = "Kafka documentation, Design: Replication";
 pub const INFO: Info = Info {
     id: "in_sync_replicas",
     title: "In-sync replicas (Kafka)",
-    summary: "Followers copy a leader's log. A record counts when all in-sync replicas have it, and \
+    summary: "Followers copy a leader's log. A record commits when all in-sync replicas have it, and \
               only they may become the leader.",
     reference: "Apache Kafka, Design: Replication; KIP-101, KIP-279, KIP-966",
     revision: 2,

@@ -15,7 +15,7 @@ const KEY: &[ArgInfo] =
 pub const INFO: &Info = &Info {
     id: "caching",
     title: "Caching",
-    summary: "A cache spares the database, until a race leaves a stale copy or a missing one causes a stampede.",
+    summary: "A cache relieves the database. But a race can leave a stale copy, and a miss can cause a stampede.",
     reference: "Nishtala et al., Scaling Memcache at Facebook, 2013, §2 and §3.2.1",
     revision: 3,
     servers: Count { default: 5, min: 4, max: 19 },

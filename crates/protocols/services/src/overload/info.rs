@@ -16,7 +16,7 @@ use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 pub const INFO: &Info = &Info {
     id: "overload",
     title: "Overload and retries",
-    summary: "Timeouts and retries turn a short fault into a lasting outage, and six cures act against it.",
+    summary: "Timeouts and retries turn a short fault into a lasting outage. Six remedies counter this.",
     reference: "Bronson et al., Metastable Failures in Distributed Systems, 2021, §2.1",
     revision: 2,
     servers: Count { default: 2, min: 2, max: 2 },

@@ -22,8 +22,8 @@ const SAME_RESULT: &str = "A parallel computation must equal the sequential one"
 pub const INFO: Info = Info {
     id: "scaling",
     title: "The limits of scaling",
-    summary: "More servers share each request, until its serial part and their coordination eat \
-              up the gain.",
+    summary: "More servers share each request, but serial work and coordination limit the \
+              gain.",
     reference: "Amdahl's law (1967); Gunther's Universal Scalability Law (2008)",
     revision: 1,
     servers: Count { default: 6, min: 3, max: 64 },
