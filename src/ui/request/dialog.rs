@@ -23,7 +23,7 @@ const PICKS: [(Pick, &str, &str); 6] = [
     (Pick::Percentile(99), "p99", "The request whose latency is the 99th percentile so far"),
     (Pick::TYPICAL, "Typical", "The request with the median latency so far"),
     (Pick::Failed, "Failed", "The latest request that got an error or timed out"),
-    (Pick::Stale, "Stale read", "The latest request that missed a write of its own user"),
+    (Pick::Stale, "Stale read", "The latest read that missed an acknowledged write"),
     (Pick::Latest, "Now", "The latest request that has arrived"),
 ];
 
