@@ -90,7 +90,8 @@ settings! {
 
     /// How the balancer picks a server.
     POLICY: "policy" "Policy" = "round_robin" in Form::Words(POLICIES);
-    /// The time between health checks. A server that misses two checks gets no requests.
+    /// The time between health checks. A server that misses two checks gets no requests while
+    /// another server is healthy.
     CHECK: "check" "Health check" = "1s" in Form::Time(50 * MILLISECOND, MINUTE), or off;
     /// The rate limit of a replica, per second. Further requests are refused.
     LIMIT: "limit" "Rate limit" = "off" in Form::Count(1, 100_000), or off;
