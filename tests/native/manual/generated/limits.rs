@@ -168,7 +168,7 @@ fn exercises(t: &mut Tables) {
     t.count("`election`: given number of a server", election::NUMBER_MAX);
     t.count("`balancing`: given weight of a server", balancing::WEIGHT_MAX);
     t.count("`pub_sub`: given filters of a subscriber", pub_sub::FILTERS_MAX);
-    t.count("`map_reduce`: letters in the given text", map_reduce::LETTERS_MAX);
+    t.count("`map_reduce`: characters in the given text", map_reduce::LETTERS_MAX);
 }
 
 fn statements(t: &mut Tables) {
@@ -219,8 +219,8 @@ fn own_code(t: &mut Tables) {
         "Own code",
         "A node stops if its code exceeds a limit, and the code cannot catch the error. An *event* \
          is a start, a message or a timer, including the `await`s that it resumes. *Fuel* measures \
-         work: one event has enough for about 400,000 iterations of a small loop. The JSON of a \
-         message body must be nested less than 128 levels deep.",
+         work: one event has enough for about 300,000 iterations of an empty `for` loop. The JSON \
+         of a message body must be nested less than 128 levels deep.",
     );
     t.count("nodes", workload.servers.max);
     t.count("clients", workload.clients.max);
@@ -284,7 +284,8 @@ fn lessons(t: &mut Tables) {
         "Lessons and courses",
         "If a lesson or a course is too large for a link, share it as a file. The conditions of a \
          step are its lines `fact`, `choice`, `and`, `fails when`, `wrong`, `may change` and \
-         `may add`. When Interleave checks a run, your own code may compute for about one second.",
+         `may add`. In a code task, the code may compute for about one second per run, on average. \
+         Other checked runs allow about 2,000 calls of small handlers.",
     );
     t.row("size of a lesson or a course", bytes(lesson::read::BYTES_MAX));
     t.count("lessons in a course", lesson::course::LESSONS_MAX);
