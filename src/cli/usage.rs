@@ -3,7 +3,7 @@
 use std::error::Error as _;
 use std::ffi::OsString;
 
-use clap::error::{ContextKind, ErrorKind};
+use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, ArgAction, Command, Error};
 
 use super::values::with_nearest;
@@ -78,13 +78,19 @@ fn wrong_command(grammar: &Command, args: &[OsString], error: &Error) -> String 
 
 fn wrong_argument(command: &Command, error: &Error) -> Option<String> {
     let expected = format!("`{}`", synopsis(command));
-    let culprit = error.get(ContextKind::InvalidArg)?.to_string();
+    let culprit = match error.get(ContextKind::InvalidArg)? {
+        ContextValue::Strings(missing) => missing.first()?.clone(),
+        other => other.to_string(),
+    };
     if error.kind() == ErrorKind::UnknownArgument {
         return Some(unknown_argument(command, &culprit, &expected));
     }
 
     let arg = command.get_arguments().find(|arg| arg.to_string() == culprit)?;
     if error.kind() == ErrorKind::MissingRequiredArgument {
+        if let Some(long) = arg.get_long() {
+            return Some(format!("`--{long}` is missing; expected {expected}"));
+        }
         // The help of an argument begins with what it is: `A scenario: a file, …`.
         let help = arg.get_help()?.to_string().to_lowercase();
         return Some(format!("{} is missing; expected {expected}", help.split(':').next()?));

@@ -596,9 +596,9 @@ async function hostile(browser, server) {
   const sorted = ascending(clicks);
   const [most, silence, peak] = [sorted.at(-1), Math.max(...silences), Math.max(...peaks)];
   const what = `${cases.length} hostile scenarios`;
-  row('Safety', `${what}: a click is answered`, `${ms(most)} at most, ${ms(percentile(sorted, 0.5))} in the middle`,
+  row('Safety', `${what}: a click is answered`, `${ms(most)} at most, median ${ms(percentile(sorted, 0.5))}`,
     '≤ 200 ms', most <= 200);
-  row('Safety', `${what}: longest turn of the program`, ms(silence), '≤ 200 ms', silence <= 200);
+  row('Safety', `${what}: longest pause of the page`, ms(silence), '≤ 200 ms', silence <= 200);
   row('Safety', `${what}: most memory of the page's process`, mb(peak), '≤ 500 MB', peak <= 500 * MB);
 }
 
@@ -827,8 +827,8 @@ async function designs(browser, server) {
 
   const [short, long] = [await reached(browser, server, 1_000, 30), await reached(browser, server, 1_000, 300)];
   const ratio = long.time / short.time;
-  row('Designs', 'the same for 300 s against 30 s: time', times(ratio), '≤ 15 ×', ratio <= 15);
-  row('Designs', 'the same for 300 s: Wasm memory', mb(long.wasm), '≤ 200 MB', long.wasm <= 200 * MB);
+  row('Designs', '30 parts: time to seek 300 s, against 30 s', times(ratio), '≤ 15 ×', ratio <= 15);
+  row('Designs', '30 parts: Wasm memory after a seek of 300 s', mb(long.wasm), '≤ 200 MB', long.wasm <= 200 * MB);
 }
 
 // --- grading ------------------------------------------------------------------------------------
@@ -845,7 +845,7 @@ async function grading(browser, server) {
     medians.push(time);
   }
   const ratio = medians[1] / medians[0];
-  row('Grading', 'ten times the hand-ins take', times(ratio), '≤ 15 ×', ratio <= 15);
+  row('Grading', 'time for 5,000 hand-ins, against 500', times(ratio), '≤ 15 ×', ratio <= 15);
 }
 
 /** Grades an archive in a new page. Returns the time, and the longest gap between two ticks of a timer. */
@@ -907,7 +907,7 @@ function maelstrom() {
   const [share, lag] = [processes.answered / modules.answered, processes.lag_us / 1_000];
   row('Maelstrom', 'processes: time against real time', times(processes.ratio));
   row('Maelstrom', 'processes: answers against those on the virtual clock', times(share), '≥ 0.95 ×', share >= 0.95);
-  row('Maelstrom', 'processes: the most that a message or request is late', ms(lag), '< 100 ms', lag < 100);
+  row('Maelstrom', 'processes: longest lag of a message or request', ms(lag), '< 100 ms', lag < 100);
   row('Maelstrom', 'WASI modules: time against real time', times(modules.ratio), '< 1 ×', modules.ratio < 1);
 }
 

@@ -84,6 +84,13 @@ fn three_crashes_of_five_stop_all_writes_and_a_restart_brings_them_back() {
 }
 
 #[test]
+fn crash_prefers_a_node_with_the_users_code_to_the_services() {
+    let mut lab = open("interleave 1\nown_echo nodes=3 services=on\n| // Does nothing.\n");
+    let crash = lab.read().verbs().into_iter().find(|verb| verb.label == "Crash");
+    assert_eq!(crash.expect("a verb").object, "n2");
+}
+
+#[test]
 fn the_last_server_of_a_ring_cannot_be_removed() {
     let mut lab = open("interleave 1\nconsistent_hashing nodes=4 spares=0\n");
     (0..6).for_each(|_| press(&mut lab, "Remove server"));

@@ -16,6 +16,10 @@ pub fn bench(mut arguments: Arguments) -> Result<(), Stop> {
     arguments.finish()?;
     let browser = browser_and_page(no_build)?;
     let program = command_line()?;
+    // This test writes the hostile scenarios that the benchmark opens.
+    let mut cargo = Command::new("cargo");
+    cargo.args(["test", "--locked", "--workspace", "--test=worst_cases"]);
+    run::run(cargo.current_dir(run::project_root()))?;
     let measured = measure_natively(&program)?;
     let mut node = node("tests/browser/bench.mjs");
     node.arg(measured).env("INTERLEAVE", program).env("INTERLEAVE_BROWSER", browser);

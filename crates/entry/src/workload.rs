@@ -19,6 +19,8 @@ pub struct WorkloadInfo {
     pub bodies: &'static [[&'static str; 2]],
     /// The operations of its service that Maelstrom lacks. They parse, but never reach the code.
     pub refused: &'static [&'static str],
+    /// The role of the node that provides Maelstrom's services, and runs none of the code.
+    pub services_role: &'static str,
     /// True if each call is a transaction.
     pub has_transactions: bool,
     /// The operation that shows what a node knows after so many random operations.

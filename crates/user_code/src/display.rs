@@ -7,7 +7,7 @@ use serde_json::Value as Json;
 use super::body::{Body, shortened};
 use super::exact::Exact;
 use super::node::{Life, Msg, State};
-use super::tables::INFO;
+use super::tables::{INFO, STORE};
 use interleave_model::view::{
     Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Panel, Tone, Value,
 };
@@ -173,7 +173,7 @@ fn shown_role(values: &Values) -> Option<&str> {
 }
 
 fn role(state: &State, values: &Values) -> &'static RoleInfo {
-    let word = if state.stores.is_some() { Some("store") } else { shown_role(values) };
+    let word = if state.stores.is_some() { Some(STORE) } else { shown_role(values) };
     INFO.roles.iter().find(|role| Some(role.id) == word).unwrap_or(&INFO.roles[0])
 }
 

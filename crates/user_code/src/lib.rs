@@ -106,6 +106,7 @@ const fn info_of<W: Workload>() -> WorkloadInfo {
         example: W::EXAMPLE,
         bodies: W::BODIES,
         refused: W::REFUSED,
+        services_role: tables::STORE,
         has_transactions: W::CALLS_ARE_TRANSACTIONS,
         probe: |params, calls| W::print_op(&W::probe(params, calls)),
         is_like_probe: |params, op| {

@@ -144,6 +144,9 @@ interleave_sim::timers! {
     }
 }
 
+/// The role of the node that provides the services.
+pub const STORE: &str = "store";
+
 /// The description of a workload, apart from its names and properties.
 pub const INFO: Info = Info {
     id: "",
@@ -161,7 +164,7 @@ pub const INFO: Info = Info {
         RoleInfo::new("candidate", "candidates", Tone::Trying, "Shows the `role` 'candidate'."),
         RoleInfo::new("follower", "followers", Tone::Following, "Shows the `role` 'follower'."),
         RoleInfo::new(
-            "store",
+            STORE,
             "stores",
             Tone::Neutral,
             "Provides the services `lin-kv`, `seq-kv`, `lww-kv` and `lin-tso`.",

@@ -2,6 +2,7 @@
 //! lanes on which nothing happens.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use crate::diagram::camera::Camera;
 use crate::diagram::run::Recorded;
@@ -158,19 +159,26 @@ impl Diagram {
 
     /// The times of the first and the last event of a sheet.
     pub fn span(&self, sheet: usize) -> [Time; 2] {
-        let dots = self.dots.chunks(self.dots_per_sheet()).nth(sheet).unwrap_or_default();
+        let dots = &self.dots[self.places_on(sheet)];
         [dots.first(), dots.last()].map(|dot| dot.map_or(0, |dot| dot.entry.at))
     }
 
     pub fn draw(&mut self, sheet: usize) -> Drawing {
         let lanes = self.hosts.len() as f64;
         let height = 70.0 + lanes * (420.0 / lanes).clamp(24.0, 70.0);
-        // Events are equally far apart, and the last sheet is as full as the others.
+        let places = self.places_on(sheet);
+        // Events are equally far apart.
+        let scale = (WIDTH - MARGINS) / places.len() as f64;
+        let camera =
+            Camera { anchor: places.start as u64 + 1, scale, pace: 0, ..Camera::default() };
+        spacetime::sheet(self, camera, (WIDTH, height))
+    }
+
+    /// The last sheet is as full as the others, so it may repeat events.
+    fn places_on(&self, sheet: usize) -> Range<usize> {
         let count = self.dots_per_sheet().min(self.dots.len());
         let first = (sheet * count).min(self.dots.len() - count);
-        let scale = (WIDTH - MARGINS) / count as f64;
-        let camera = Camera { anchor: first as u64 + 1, scale, pace: 0, ..Camera::default() };
-        spacetime::sheet(self, camera, (WIDTH, height))
+        first..first + count
     }
 
     /// With many lanes, more events fit beside each other, and a message spans more of them.

@@ -37,7 +37,7 @@ pub fn html(tested: &Tested, story: Story, verdict: &str, lines: &[String]) -> S
     calls.sort_by_key(|call| call.called_step);
     let cause = story.cause().map(|cause| cause.step);
     let sheets = story.diagram.chosen(story.faults.iter().map(|(step, ..)| *step).chain(cause));
-    let moments = [("The cause", cause), ("The failure", cause.and(story.failed_at))];
+    let moments = [("The likely cause", cause), ("The failure", cause.and(story.failed_at))];
     let moments = moments.map(|(name, step)| Some((name, story.diagram.sheet_of(step?) + 1)));
     let mut report = Report { tested, story, calls, sheets };
     let title = format!("{verdict}: {}", tested.scenario.title);

@@ -102,7 +102,7 @@ impl Story {
             story.explanation.cause.take_if(|_| !story.explanation.is_traced);
         }
         if let Some(cause) = &story.explanation.cause {
-            story.diagram.mark(cause.step, "the cause");
+            story.diagram.mark(cause.step, "likely cause");
         }
         story.diagram.arrange(&run, peers);
         Ok(story)
@@ -123,7 +123,7 @@ impl Story {
     fn last_faults(&self) -> Option<String> {
         let last = self.faults.rchunks(2).next().filter(|_| self.failed_at.is_some())?;
         let told =
-            last.iter().map(|(_, at, words)| format!("{words} ({:.1} s).", *at as f64 / 1e6));
+            last.iter().map(|(_, at, words)| format!("{words} (at {:.1} s).", *at as f64 / 1e6));
         Some(Vec::from_iter(told).join(" "))
     }
 

@@ -62,8 +62,8 @@ fn the_report_of_a_lost_number_opens_at_the_fault_that_has_lost_it() {
     let number = |text: &str| text.split([' ', '<']).next().unwrap().parse::<f64>().unwrap();
     assert!((number(&began) - number(&first_fault)).abs() < 0.002, "{printed}");
     let first_sheet = after(&report, "<figure");
-    says(first_sheet.split_once("</figure>").unwrap().0, ">the cause");
-    says(&report, ">The cause</a>*>The failure</a>");
+    says(first_sheet.split_once("</figure>").unwrap().0, ">likely cause");
+    says(&report, ">The likely cause</a>*>The failure</a>");
 }
 
 #[test]

@@ -151,6 +151,15 @@ fn sentences_call_a_region_by_its_name() {
 }
 
 #[test]
+fn sentences_name_both_ends_of_a_link_only_if_they_differ() {
+    let scenario = read(&format!("{THREE}at 1s cut Ireland <> Ireland\nat 2s cut all <> all\n"));
+    let script = scenario.setup.script.iter();
+    let told: Vec<String> =
+        script.map(|it| explain::action(&it.action, scenario.names())).collect();
+    assert_eq!(told, ["Every link within Ireland is cut", "Every link between servers is cut"]);
+}
+
+#[test]
 fn distance_is_no_fault_but_a_slower_link_is() {
     let outage = "at 1s crash Ireland\nat 1s c1 put x 1\nat 2s restart Ireland\nexpect recovered\n";
     assert_eq!(failures(&format!("{outage}until 20s\n")), [""; 0]);

@@ -134,12 +134,15 @@ fn offered(scene: &Scene, session: &dyn Session, label: &str, word: &str) -> Ver
 
 /// The server whose loss teaches most: the latest leader, or else the last one that has a job.
 fn victim(scene: &Scene) -> Option<&SharedNode> {
-    let entrance = catalog::find(scene.info.id).and_then(|entry| entry.entrance);
+    let entry = catalog::find(scene.info.id);
+    let entrance = entry.and_then(|entry| entry.entrance);
+    let services_role = entry.and_then(|entry| entry.workload).map(|it| it.services_role);
     let is_drawn = |node: NodeId| {
         scene.board.stacks.is_empty() || scene.board.stack_of(node).is_some_and(|it| !it.is_minor)
     };
     let servers = scene.nodes.iter().filter(|it| it.up && !it.client);
     let servers = servers.filter(|it| Some(it.id) != entrance && is_drawn(it.id));
+    let servers = servers.filter(|it| Some(it.view.role) != services_role);
     // A ring is about its owners, and not about its manager.
     let is_ring = matches!(scene.info.stage, [StagePart::Around(_), ..]);
     servers.max_by_key(|it| {

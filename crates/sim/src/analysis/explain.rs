@@ -110,6 +110,7 @@ pub fn action(action: &Action, names: NodeNames) -> String {
     let name = |target| self::target(target, names);
     let message = |which| self::message(which, names);
     let link = |from, to, way: &Direction| match way {
+        _ if from == to => links_within(from, names),
         Direction::OneWay => format!("the link from {} to {}", name(from), name(to)),
         Direction::BothWays => format!("the link between {} and {}", name(from), name(to)),
     };
@@ -207,6 +208,14 @@ fn target(target: &Target, names: NodeNames) -> String {
         Target::All => "every server".to_string(),
         Target::Role(name) if is_proper_name(name) => name.clone(),
         Target::Role(role) => format!("the {}", role.replace('_', " ")),
+    }
+}
+
+fn links_within(group: &Target, names: NodeNames) -> String {
+    match group {
+        Target::All => "every link between servers".to_string(),
+        Target::Role(name) if is_proper_name(name) => format!("every link within {name}"),
+        _ => format!("every link between {}", target(group, names)),
     }
 }
 
