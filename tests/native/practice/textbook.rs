@@ -92,7 +92,7 @@ fn paxos(kind: &str, text: &str, args: &[&str]) -> String {
 /// A Lamport timestamp and a vector timestamp.
 type Stamps = (u64, Vec<u64>);
 
-/// Lamport 1978, IR1 and IR2; Mattern 1989, §7.
+/// Lamport 1978, IR1 and IR2; Mattern 1989.
 fn clocks(kind: &str, text: &str, args: &[&str]) -> String {
     let mut names = Vec::from_iter(given(text, "events").into_values().map(VecDeque::from));
     let index = |name: &str| "PQR".find(name).expect(name);
