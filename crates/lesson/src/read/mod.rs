@@ -58,6 +58,7 @@ pub const LINES_MAX: usize = 2_000;
 pub const PROBLEMS_MAX: usize = 200;
 
 /// The keys of the front matter. The first [`NEEDED`] ones must be there.
+/// In an author's own lesson, `next` is accepted, but ignored.
 const KEYS: &[&str] = &[
     "title",
     "question",

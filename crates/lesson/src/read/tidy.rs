@@ -1,4 +1,7 @@
 //! Undoes what editors, word processors, chats and mail do to a file. Every line keeps its number.
+//!
+//! So a pasted lesson still works if it is indented, is quoted with `>`, or has unusual spaces.
+//! Keys may be capitalized too.
 
 use super::entries::is_gap;
 use super::fence::Fence;
