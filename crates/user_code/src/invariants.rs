@@ -3,6 +3,9 @@
 //! A node reports its calls of `node.invariant`, and how its shown values change. The *observer*, a
 //! process outside the cluster, keeps these values and runs the invariants. It is a part of the monitor,
 //! so it rewinds and branches with the run, and no node can notice it.
+//!
+//! An invariant gets copies of the shown values. Lists of numbers or strings are copied faster than lists
+//! of objects.
 
 use std::iter;
 use std::rc::Rc;

@@ -386,6 +386,7 @@ pub struct Cast {
 impl Cast {
     /// The id of the first node in Maelstrom. Here it is the name of the last node with a program, so that
     /// all others have the same id in both.
+    /// Exports use the id and not this name: with three program nodes, they show `n0` as `n3`.
     #[doc(hidden)]
     pub const NODE_ZERO: &str = "n0";
 
