@@ -4,6 +4,9 @@
 //! and their ends, errors. At serializable, PostgreSQL may abort more than it must, since it locks
 //! pages. So only the committed transactions are judged there: some serial order has to explain
 //! them.
+//!
+//! If two waiting statements resume together and need the same row, PostgreSQL's result depends on
+//! its scheduler. The engine resumes such statements in a fixed order.
 
 use std::collections::VecDeque;
 

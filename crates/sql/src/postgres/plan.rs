@@ -90,6 +90,9 @@ pub fn direction(query: &Query, index: usize) -> Option<bool> {
 
 /// Returns true if the condition is false as it stands, or demands two different values of one
 /// expression. The table is then not read.
+///
+/// Only such plain cases are detected, as in `v = 1 AND v = 2`. For another condition that no row can
+/// satisfy, the model may take different predicate locks than PostgreSQL.
 pub fn is_contradiction(query: &Query) -> bool {
     let mut demands = Vec::new();
     for part in query.filter.split(Operator::And) {
