@@ -89,7 +89,7 @@ fn after(lessons: &[FullLesson], source: Option<&str>) -> Markup {
                 }
                 section aria-labelledby="explore" {
                     h2 #explore { "Explore a system" }
-                    p { "Each has its rules, scenarios, and flaws to switch on. First, " a href="docs/break-raft/" { "break Raft" } "." }
+                    p { "Each has its rules, scenarios, and flaws to switch on. A " a href="docs/#get-started" { "tutorial" } " shows how." }
                     ul {
                         @for family in Family::ALL {
                             li { a href={ (systems::PATH) "#" (family_anchor(family)) } { (family.title()) } }

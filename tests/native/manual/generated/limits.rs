@@ -285,7 +285,7 @@ fn lessons(t: &mut Tables) {
         "If a lesson or a course is too large for a link, share it as a file. The conditions of a \
          step are its lines `fact`, `choice`, `and`, `fails when`, `wrong`, `may change` and \
          `may add`. In a code task, the code may compute for about one second per run, on average. \
-         Other checked runs allow about 2,000 calls of small handlers.",
+         In other steps, a run that checks the lesson stops after about 2,000 calls of small handlers.",
     );
     t.row("size of a lesson or a course", bytes(lesson::read::BYTES_MAX));
     t.count("lessons in a course", lesson::course::LESSONS_MAX);
