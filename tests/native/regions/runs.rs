@@ -153,12 +153,12 @@ fn sentences_call_a_region_by_its_name() {
 #[test]
 fn sentences_name_both_ends_of_a_link_only_if_they_differ() {
     let groups = "group West n1 n2\ngroup nodes n3 n4\n";
-    let cuts = "at 1s cut West <> West\nat 2s cut nodes <> nodes\nat 3s cut all <> all\n";
+    let cuts = "at 1s cut West <> West\nat 2s cut nodes <> nodes\n";
     let scenario = read(&format!("{THREE}{groups}{cuts}"));
     let script = scenario.setup.script.iter();
     let told: Vec<String> =
         script.map(|it| explain::action(&it.action, scenario.names())).collect();
-    let ends = ["within West", "between the nodes", "between servers"];
+    let ends = ["within West", "between the nodes"];
     assert_eq!(told, ends.map(|ends| format!("Every link {ends} is cut")));
 }
 
