@@ -46,19 +46,15 @@ pub fn pictures(mut arguments: Arguments) -> Result<(), Stop> {
     let no_build = arguments.flag("--no-build");
     arguments.finish()?;
     let browser = browser_and_page(no_build)?;
-    run::run(node("tests/browser/pictures.mjs").env("INTERLEAVE_BROWSER", browser))?;
     run::run(&mut node("xtask/crates.mjs"))?;
+    // This also builds the command line, which a screenshot needs.
     let mut cargo = Command::new("cargo");
-    cargo.args([
-        "test",
-        "--locked",
-        "--workspace",
-        "--test=native",
-        "--",
-        "manual::commands",
-        "tutorial",
-    ]);
-    Ok(run::run(cargo.env("UPDATE_EXPECT", "1").current_dir(run::project_root()))?)
+    cargo.args(["test", "--locked", "--workspace", "--test=native", "--"]);
+    cargo.args(["manual::commands", "tutorial"]).env("UPDATE_EXPECT", "1");
+    run::run(cargo.current_dir(run::project_root()))?;
+    let mut node = node("tests/browser/pictures.mjs");
+    node.env("INTERLEAVE", run::program("debug")).env("INTERLEAVE_BROWSER", browser);
+    Ok(run::run(&mut node)?)
 }
 
 /// Finds the browser first, and then builds the page in `dist/`.

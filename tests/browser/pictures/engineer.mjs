@@ -3,9 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { program } from '../command_line.mjs';
 import { build, tested } from '../go_nodes.mjs';
 import { project } from '../site.mjs';
+
+const PROGRAM = process.env.INTERLEAVE ?? join(project, 'target/debug/interleave');
 
 /** Drops the file that a guide shows under this name onto the laboratory. */
 async function dropExample({ page, open }, guide, name) {
@@ -24,7 +25,7 @@ export const shots = [
     viewport: { width: 800, height: 600 },
     // This node has the same bug as the guide's program, and needs no library from the network.
     async take({ page }) {
-      const { report } = tested(await program(), build('go.wasm'), '-w unique-ids --node-count 3 --nemesis crash unique-ids wrong');
+      const { report } = tested(PROGRAM, build('go.wasm'), '-w unique-ids --node-count 3 --nemesis crash unique-ids wrong');
       await page.goto(pathToFileURL(report).href);
       return page.locator('#sheet-1');
     },
