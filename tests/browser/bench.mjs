@@ -580,7 +580,8 @@ async function hostile(browser, server) {
   for (let first = 0; first < cases.length; first += 20) {
     const { page, close } = await visitor(browser);
     await page.goto(`${server.root}#/g/raft-first-election`);
-    await page.waitForSelector('html[data-boot=ready]', { state: 'attached' });
+    await page.locator('#details').click();
+    await page.getByRole('tab').first().waitFor();
     for (const text of cases.slice(first, first + 20)) {
       const seen = await page.evaluate(annoy, text);
       silences.push(seen.silence);
