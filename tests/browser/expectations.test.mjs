@@ -91,6 +91,16 @@ test('a refused command and an idle setting have warnings with their lines', asy
   await warnings.getByText('line 3 has no effect').waitFor();
 });
 
+test('a script with hundreds of faults gets a short list of warnings, and few marks', async ({ open, page }) => {
+  const faults = Array.from({ length: 900 }, (_, place) => `at ${place + 1}ms drop n2 > n3\nat ${place + 1}ms heal\n`);
+  await open({ hash: `#/text/${encodeURIComponent(`interleave 1\nping nodes=3\n${faults.join('')}until 1s\n`)}&t=1s` });
+  const warnings = page.getByRole('note', { name: 'Warnings' });
+  await warnings.getByText(/^These are the first 20 of \d{3,} warnings/).waitFor();
+  assert.equal(await warnings.locator('p').count(), 21);
+  const marks = await page.locator('#marks .fault').count();
+  assert.ok(marks > 0 && marks <= 160, `${marks} marks`);
+});
+
 test('an embed with only the rules shows the warnings of a run', async ({ open, page }) => {
   const text = 'interleave 1\nraft\nat 1s leader compact\nuntil 2s\n';
   await open({ query: 'embed=1&panels=rules', hash: `#/text/${encodeURIComponent(text)}` });

@@ -18,6 +18,10 @@ use crate::ui::hooks::browser;
 /// The number of events between two looks at the clock.
 const AT_ONCE: u64 = 8;
 
+/// After this many slices, the pauses get longer, so that a long search leaves the time to the stage.
+const QUICK_SLICES: u32 = 200;
+const LONG_PAUSE_MS: f64 = 4.0 * PAUSE_MS;
+
 /// Properties of [`Warnings`].
 #[derive(Properties, PartialEq)]
 pub struct WarningsProps {
@@ -48,6 +52,7 @@ pub fn Warnings(WarningsProps { text, settings }: &WarningsProps) -> Html {
 struct Search {
     scenario: FullScenario,
     runs: Vec<Box<dyn Session>>,
+    slices: u32,
     /// False once the text has changed.
     current: Rc<Cell<bool>>,
     publish: UseStateSetter<Vec<String>>,
@@ -63,7 +68,7 @@ impl Search {
         let runs = has_work.then(|| scenario.start_lanes(Watch::PROPERTIES).ok());
         let mut runs = runs.flatten().unwrap_or_default();
         runs.iter_mut().for_each(|run| run.watch_actions());
-        Search { scenario, runs, current, publish }
+        Search { scenario, runs, slices: 0, current, publish }
     }
 
     /// Runs a slice, and the next one after a pause. Publishes the warnings when all runs have ended.
@@ -80,7 +85,11 @@ impl Search {
                 }
                 self.publish.set(found);
             }
-            false => browser::later(PAUSE_MS, move || self.advance()),
+            false => {
+                self.slices += 1;
+                let pause = if self.slices < QUICK_SLICES { PAUSE_MS } else { LONG_PAUSE_MS };
+                browser::later(pause, move || self.advance());
+            }
         }
     }
 

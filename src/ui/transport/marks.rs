@@ -86,8 +86,9 @@ fn marks(view: &Scene) -> impl Iterator<Item = &session::Mark> {
 /// Returns every mark: those of the run, the faults to come, captions, and where branches leave.
 fn all(store: &Store, view: &Scene) -> Vec<Mark> {
     let every = marks(view).count() / MAX_MARKS + 1;
+    let few_faults = marks(view).filter(|mark| mark.kind == MarkKind::Fault).count() <= MAX_MARKS;
     let of_run = marks(view).enumerate().filter_map(|(at, mark)| {
-        let rare = matches!(mark.kind, MarkKind::Fault | MarkKind::Violation);
+        let rare = mark.kind == MarkKind::Violation || (mark.kind == MarkKind::Fault && few_faults);
         (rare || (at + 1) % every == 0).then(|| Mark::of(mark))
     });
 
