@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use crate::scenario::run::check_limits;
 use crate::scenario::{FullScenario, Scenario, collapse, idle, parse_full};
+use crate::sim::memory;
 use crate::sim::session::{Session, Watch};
 use crate::types::Time;
 use crate::ui::components::warnings::warnings;
@@ -98,7 +99,7 @@ impl Search {
         let begin = browser::now_ms();
         for (lane, run) in self.scenario.lanes().zip(&mut self.runs) {
             let Some(end) = end_of(lane) else { continue };
-            while check_limits(&mut **run).is_ok() && run.run_to(end, AT_ONCE) == AT_ONCE {
+            while may_continue(&mut **run) && run.run_to(end, AT_ONCE) == AT_ONCE {
                 if browser::now_ms() - begin > SLICE_MS {
                     return false;
                 }
@@ -106,6 +107,11 @@ impl Search {
         }
         true
     }
+}
+
+/// The search leaves half of the memory to the run on the stage.
+fn may_continue(run: &mut dyn Session) -> bool {
+    check_limits(run).is_ok() && memory::make_room(run, memory::BUDGET / 2)
 }
 
 /// The time after which a run can give no further warning; `None` if it can give none.

@@ -36,6 +36,9 @@ const WORK_MAX: usize = 50_000;
 /// opens.
 const CODE_WEIGHT: usize = 4;
 
+/// So do the events of transactions, because the check of their isolation grows with the history.
+const TRANSACTION_WEIGHT: usize = 2;
+
 /// The work that a comparison may take. A changed run may need more for as many events.
 const COMPARISON_WORK_MAX: usize = 4 * WORK_MAX;
 
@@ -146,7 +149,8 @@ fn play(scenario: &FullScenario, events_max: u32, work_max: usize) -> Option<Pla
         seen.number(lane as u64);
         seen.event(&event, run);
         events += 1;
-        work += nodes * (1 + event.sent.len());
+        let weight = if run.promise().info().transactions { TRANSACTION_WEIGHT } else { 1 };
+        work += weight * nodes * (1 + event.sent.len());
     };
     runs.iter().for_each(|run| seen.results(&**run));
     seen.optional(next_at);
