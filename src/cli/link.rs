@@ -14,7 +14,7 @@ use crate::types::{Span, Time};
 
 const LINK_EXAMPLES: &str = "\
 Without `--url`, the link starts with `#`. Append it to the address of your site.
-If SCENARIO is already the link of a lesson or a course and `--url` is missing, the command prints
+If SCENARIO is a link that contains a lesson or a course, and `--url` is missing, the command prints
 the text of that lesson or course.
 The command does not test the code tasks of a lesson. Use `interleave check` for that.
 
