@@ -152,13 +152,14 @@ fn sentences_call_a_region_by_its_name() {
 
 #[test]
 fn sentences_name_both_ends_of_a_link_only_if_they_differ() {
-    let groups = "group West n1 n2\ngroup nodes n3 n4\n";
-    let cuts = "at 1s cut West <> West\nat 2s cut nodes <> nodes\n";
+    let groups = "group west n1 n2\ngroup nodes n3 n4\n";
+    let cuts = ["Ireland", "west", "nodes"].map(|name| format!("at 1s cut {name} <> {name}\n"));
+    let cuts = cuts.concat();
     let scenario = read(&format!("{THREE}{groups}{cuts}"));
     let script = scenario.setup.script.iter();
     let told: Vec<String> =
         script.map(|it| explain::action(&it.action, scenario.names())).collect();
-    let ends = ["within West", "between the nodes"];
+    let ends = ["within Ireland", "within the west", "between the nodes"];
     assert_eq!(told, ends.map(|ends| format!("Every link {ends} is cut")));
 }
 

@@ -214,8 +214,10 @@ fn target(target: &Target, names: NodeNames) -> String {
 fn links_within(group: &Target, names: NodeNames) -> String {
     match group {
         Target::All => "every link between servers".to_string(),
-        Target::Role(name) if is_proper_name(name) => format!("every link within {name}"),
-        _ => format!("every link between {}", target(group, names)),
+        Target::Role(name) if name.ends_with('s') && !is_proper_name(name) => {
+            format!("every link between {}", target(group, names))
+        }
+        _ => format!("every link within {}", target(group, names)),
     }
 }
 
