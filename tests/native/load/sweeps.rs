@@ -177,3 +177,16 @@ fn a_design_is_swept_over_the_settings_of_its_parts() {
         assert!(String::from_utf8_lossy(&errors).contains(error), "{over}");
     }
 }
+
+#[test]
+fn expectations_and_captions_change_nothing_but_the_length() {
+    let run = "raft nodes=5\nat 1s load 20/s";
+    let told = format!("{run}\nsay 2s \"Five servers.\"\nexpect at 30s n5.current_term > 0");
+    let until =
+        interleave::scenario::parse(&format!("interleave 1\n{told}\n")).scenario.unwrap().until;
+    let args = "--over nodes=3 --seeds 1";
+    assert_eq!(runs(&told, args), runs(&format!("{run}\nuntil {until}us"), args));
+
+    let args = ["sweep", "design-start-web-app", "--over", "App.replicas=1", "--seeds", "1"];
+    assert!(interleave_with(&args, b"").status.success());
+}

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use interleave_design::{Blueprint, Kind};
-use interleave_model::types::{NodeId, SECOND};
+use interleave_model::types::{NodeId, SECOND, Span, Time};
 use interleave_scenario::diagnostic::{nearest, one_of, quote};
 use interleave_scenario::revise::HeadPlace;
 use interleave_scenario::{Document, Scenario, parse};
@@ -20,6 +20,9 @@ pub const MAX_REQUESTS: u64 = 10_000_000;
 
 /// The setting that changes the `load` lines.
 pub(super) const RATE: &str = "rate";
+
+/// The first words of the lines that do not change a run.
+const COMMENTARY: [&str; 5] = ["expect", "say", "show", "hide", "poster"];
 
 /// What a user asks for.
 #[derive(Clone, Serialize, Deserialize)]
@@ -98,6 +101,23 @@ fn set_part(scenario: &mut Scenario, (part, setting): (&str, &str), value: &str)
     words.push(format!("{setting}={value}"));
 }
 
+/// Blanks the lines that only describe a run, because they may name nodes that a point lacks.
+fn without_commentary(text: &str, until: Time) -> Result<Document, String> {
+    let mut bare = String::new();
+    for line in Document::parse(text).lines() {
+        let first = line.split_whitespace().next().unwrap_or_default();
+        if !COMMENTARY.iter().any(|word| first.eq_ignore_ascii_case(word)) {
+            bare.push_str(line);
+        }
+        bare.push('\n');
+    }
+    // Without an `until` line, the last of those lines may have set the length of the run.
+    if read(&bare)?.until != until {
+        bare.push_str(&format!("until {}\n", Span(until)));
+    }
+    Ok(Document::parse(&bare))
+}
+
 /// Rates around that of the scenario's first load, or else the upper stops of its slider.
 #[cfg(target_arch = "wasm32")]
 pub fn proposed_rates(scenario: &Scenario) -> String {
@@ -141,8 +161,8 @@ impl Plan {
             return Err(format!("this sweep has {runs} runs; it can have 1 to {MAX_RUNS}"));
         }
 
-        let mut points =
-            vec![Point { values: Vec::new(), document: Document::parse(&request.text) }];
+        let document = without_commentary(&request.text, scenario.until)?;
+        let mut points = vec![Point { values: Vec::new(), document }];
         for (setting, values) in &axes {
             let pairs = values.iter().flat_map(|value| points.iter().map(move |it| (it, value)));
             points = pairs.map(|(it, value)| it.with(setting, value)).collect::<Result<_, _>>()?;
