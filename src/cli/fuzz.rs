@@ -70,7 +70,7 @@ pub struct Options {
     /// the flaws
     #[arg(long, value_name = "F")]
     flaw: Option<String>,
-    /// Use long runs of at least 1,000 requests. One node misses most of these requests
+    /// Use long runs, in which clients make at least 1,000 requests. One node misses most of them
     #[arg(long)]
     long: bool,
     /// Check only progress: the protocol must work without faults, and must recover from faults

@@ -191,7 +191,9 @@ impl fmt::Display for LinkError {
                 let known = words_of(library::all(), |entry| entry.id);
                 nearest(id, &known).map_or(Ok(()), |id| write!(f, "; did you mean `{id}`?"))
             }
-            LinkError::Lesson(id) => write!(f, "the link leads to the lesson {}", quote(id)),
+            LinkError::Lesson(id) => {
+                write!(f, "the link leads to the built-in lesson {}, not to a scenario", quote(id))
+            }
             LinkError::CutOff => f.write_str("the link is cut off: its end is missing"),
             LinkError::Garbled(what) => write!(f, "the link is garbled: {what}"),
             LinkError::NewerVersion(version) => write!(
