@@ -97,6 +97,12 @@ fn wrong_argument(command: &Command, error: &Error) -> Option<String> {
     }
 
     let name = arg.get_long().map_or(command.get_name().to_string(), |long| format!("--{long}"));
+    if error.kind() == ErrorKind::ArgumentConflict {
+        // Clap lists the other options with their values, as in `--at <T>, --from <T>`.
+        let others = error.get(ContextKind::PriorArg)?.to_string();
+        let other = others.split([' ', ',']).next()?;
+        return Some(format!("`{name}` cannot be used with `{other}`"));
+    }
     let value = error.get(ContextKind::InvalidValue)?.to_string();
     Some(match error.kind() {
         ErrorKind::ValueValidation => format!("{name} {value}: {}", error.source()?),

@@ -197,6 +197,8 @@ fn wrong_input_gets_one_line_with_the_nearest_word() {
         (&["list", "raft", "x"], "`x` is unexpected"),
         (&["list", "--json=yes", "-x"], "`--json` takes no value"),
         (&["list", "-x"], "`list` has no option `-x`"),
+        (&["fuzz", "raft", "--progress", "--long"], "`--progress` cannot be used with `--long`"),
+        (&["draw", "-", "--step=1", "--at=1s", "--from=0s"], "`--step` cannot be used with `--at`"),
         (&["help", "chekc"], "did you mean `check`?"),
         (&["--json"], "there is no command `--json`"),
         (&["completions"], "a shell is missing"),
