@@ -186,7 +186,7 @@ fn roles_in_captions_are_in_the_glossary() {
             wrong.extend(unknown.map(|word| format!("{}: {word}: {}", entry.id, say.text)));
         }
     }
-    none("roles that the glossary does not explain", &wrong);
+    none("roles that glossary.txt does not explain", &wrong);
 }
 
 #[test]

@@ -156,7 +156,7 @@ fn knobs_offer_valid_values_and_the_default() {
     for entry in protocols() {
         let info = entry.info;
         assert!(entry.knobs.len() <= 3, "{}", info.id);
-        assert_eq!(entry.knobs.is_empty(), info.params.is_empty(), "{} has no knob", info.id);
+        assert_eq!(entry.knobs.is_empty(), info.params.is_empty(), "{} needs `KNOBS`", info.id);
         for knob in entry.knobs {
             let place = format!("{} {}", info.id, knob.param);
             let param = info.params.iter().find(|param| param.name == knob.param).expect(&place);

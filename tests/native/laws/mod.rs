@@ -17,6 +17,7 @@
 //!   `tests/regressions`.
 //! - Each flaw belongs to one rule, and every rule fires in a scenario.
 //! - Every server has a card whose lines have topics, and every message has words.
+//! - A protocol with parameters offers one to three of them as `KNOBS`.
 //! - Every action that the page offers runs.
 //! - Captions are short, and the glossary explains each role that they name.
 //!

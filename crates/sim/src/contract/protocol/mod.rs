@@ -269,7 +269,7 @@ pub trait Protocol: Clone + 'static {
 
     /// The algorithm in plain steps, grouped by what triggers them. Each flaw belongs to a rule.
     const RULES: &'static [RuleGroup] = &[];
-    /// The two or three parameters whose effect teaches most.
+    /// The parameters whose effect teaches most. A protocol with parameters needs one to three.
     ///
     /// The stops of a slider include the default. A flag or a choice needs no stops.
     const KNOBS: &'static [Knob] = &[];
