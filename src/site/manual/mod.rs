@@ -150,7 +150,7 @@ fn contents(part: &Part) -> Markup {
     let sections = part.sections();
     html! {
         @if sections.len() > 2 {
-            nav.contents aria-label="On this page" {
+            nav.toc aria-label="On this page" {
                 p { "On this page" }
                 @for section in &sections[1..] { a href={ "#" (section.anchor) } { (section.title) } }
             }
