@@ -69,8 +69,9 @@ const before = `<style>.needs-site { display: none !important }</style>
 <script>(${inline(answerFromDocument.toString())})(${JSON.stringify(files)});</script>`;
 const html = read('index.html')
   .replace('<html lang="en"', '<html lang="en" data-place="lab" data-alone="1"')
-  .replaceAll(/<link rel="stylesheet" href="(?:\.\/)?([^"]+)"\s*\/?>/g, (_, name) => `<style>${style(name)}</style>`)
-  .replaceAll(/<link rel="(?:modulepreload|preload)"[^>]*>/g, '')
+  .replace(/<link rel="stylesheet" href="\.\/(style-[^"]+)"\s*\/?>/, (_, name) => `<style>${style(name)}</style>`)
+  // The other style sheet is for pages without the program.
+  .replaceAll(/<link rel="(?:modulepreload|preload|stylesheet)"[^>]*>/g, '')
   .replace(/import\(new URL\('[^']+interleave\.js', document\.baseURI\)\.href\)/, "import('interleave')")
   .replace(/'[^']+interleave_bg\.wasm'/, "'interleave_bg.wasm'")
   .replace(/\.\/editor-\w+\.js/, (name) => dataUrl(read(name)))

@@ -26,3 +26,12 @@ test('the single-file page works from a disk without a network', async () => {
   assert.deepEqual(problems, []);
   await context.close();
 });
+
+test('the single-file page has the layout of the hosted page', async ({ open, page }) => {
+  const hash = '#/g/raft-first-election';
+  await open({ hash });
+  const hosted = await page.locator('#app').boundingBox();
+  await page.goto(new URL(`interleave.html${hash}`, page.url()).href);
+  await page.locator('html[data-alone][data-boot=ready]').waitFor({ state: 'attached' });
+  assert.deepEqual(await page.locator('#app').boundingBox(), hosted);
+});
