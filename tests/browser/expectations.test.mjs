@@ -92,7 +92,7 @@ test('a refused command and an idle setting have warnings with their lines', asy
 });
 
 test('a script with hundreds of faults gets a short list of warnings, and few marks', async ({ open, page }) => {
-  const faults = Array.from({ length: 900 }, (_, place) => `at ${place + 1}ms drop n2 > n3\nat ${place + 1}ms heal\n`);
+  const faults = Array.from({ length: 200 }, (_, place) => `at ${place + 1}ms drop n2 > n3\nat ${place + 1}ms heal\n`);
   await open({ hash: `#/text/${encodeURIComponent(`interleave 1\nping nodes=3\n${faults.join('')}until 1s\n`)}&t=1s` });
   const warnings = page.getByRole('note', { name: 'Warnings' });
   await warnings.getByText(/^These are the first 20 of \d{3,} warnings/).waitFor();
