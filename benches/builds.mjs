@@ -166,13 +166,14 @@ async function compareKernels() {
     row(`Raft, ${load}, ${mode}`, both.map((rates) => rates[index].events_per_second / 1e6), 2, 'M events/s');
   }
   const campaigns = await together('fuzz', 'all', '--seeds', `${SEEDS}`);
-  row('fuzzing every protocol', campaigns.map(({ stderr }) => SEEDS / Number(stderr)), 1, 'seeds/s');
+  const seconds = campaigns.map(({ stderr }) => Number(stderr.trimEnd().split('\n').at(-1)));
+  row('fuzzing every protocol', seconds.map((time) => SEEDS / time), 1, 'seeds/s');
 }
 
 /**
  * Runs both programs at once on one core, so that they take turns and the machine disturbs both alike.
  * @param {string[]} words
- * @returns {Promise<{ stdout: string, stderr: string }[]>} `stderr` is the user time in seconds.
+ * @returns {Promise<{ stdout: string, stderr: string }[]>} The last line of `stderr` is the user time in seconds.
  */
 function together(...words) {
   const script = 'TIMEFORMAT=%U; time taskset --cpu-list 0 "$@"';
@@ -265,6 +266,7 @@ function output(program, ...words) {
  * @param {string} unit
  */
 function row(what, figures, digits, unit) {
+  if (!figures.every(Number.isFinite)) throw new Error(`${what}: could not read a measurement`);
   const cells = figures.map((figure) => `${figure.toFixed(digits)} ${unit}`);
   console.log(`| ${what} | ${cells.join(' | ')} | ${(figures[1] / figures[0]).toFixed(2)} |`);
 }
