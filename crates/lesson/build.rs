@@ -1,5 +1,4 @@
-//! Embeds the lessons of `lessons`, the chapters of `course.txt`, and the files of `editions` and
-//! `releases`.
+//! Embeds the lessons of `lessons`, the chapters of `course.txt`, and the files of `editions`.
 
 use std::path::{Path, PathBuf};
 
@@ -16,7 +15,6 @@ fn main() {
     let lesson = |id: &str, text: &str| format!("({id:?}, {text})");
     write("lessons.rs", &texts(&lessons, lesson));
     write_editions();
-    write("releases.rs", &texts(&files(Path::new("releases"), "txt"), |_, text| text.to_string()));
 }
 
 /// Writes the index of the editions apart from their texts, which the page loads on demand.

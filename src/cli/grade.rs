@@ -11,7 +11,6 @@ use super::{Out, Verdict, course, input, lesson, remark};
 use crate::lesson::gradebook::{Columns, Gradebook};
 use crate::lesson::inbox::{self, Delivery, FILE_MAX};
 use crate::lesson::{Step, hand_in};
-use crate::scenario::diagnostic::quote;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -89,10 +88,6 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     }
     drop(progress);
 
-    for row in book.rows().iter().filter(|row| row.is_unverified()) {
-        let student = quote(row.student());
-        remark(&format!("{student} has an unverified mark, because an engine was corrected since"));
-    }
     out.text(&book.csv_with(match options.columns {
         ColumnsName::Plain => Columns::Plain,
         ColumnsName::Standard => Columns::Standard,

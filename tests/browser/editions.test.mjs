@@ -24,15 +24,6 @@ async function gradeById({ open, page }, id, students) {
   await page.setInputFiles('#hand-ins-files', submissions(students));
 }
 
-/** Serves the program with another text of the same length, as another build would have it. */
-function patchProgram(context, text, other) {
-  return context.route('**/*.wasm', async (route) => {
-    const response = await route.fetch();
-    const body = Buffer.from((await response.body()).toString('latin1').replaceAll(text, other), 'latin1');
-    await route.fulfill({ response, body });
-  });
-}
-
 test('a saved result that no longer holds opens again, and page and grade agree', async (fixture) => {
   const { open, page, axe } = fixture;
   await open({ hash: '#/grade' });
@@ -95,15 +86,13 @@ test('a course keeps its edition, and its editor offers the update', async ({ op
   await button(page, 'Update the tasks').waitFor({ state: 'detached' });
 });
 
-test('a mark from before a correction of the engine is kept, and listed above the table', async ({ context, open, page }) => {
-  await patchProgram(context, '["raft",2]', '["raft",1]');
+test('a claim from before a correction of the engine earns nothing, and its row names it', async ({ open, page }) => {
   const solution = { actions: ['at 1.3s heal'], until: 2_300_000 };
-  const claim = (revision) => resultLink({ solution, revisions: [['raft', revision]] });
   await open({ hash: '#/grade' });
   await page.setInputFiles('#assignment-files', { name: 'lesson.md', mimeType: 'text/plain', buffer: Buffer.from(LESSON) });
-  await page.setInputFiles('#hand-ins-files', submissions([['Released', claim(1)], ['Invented', claim(0)]]));
-  await scores(page, ['2 of 2', '1 of 2']);
-  assert.deepEqual(await page.locator('#unverified bdi').allTextContents(), ['Released_1000']);
+  await page.setInputFiles('#hand-ins-files', submissions([['Ada', resultLink({ solution, revisions: [['raft', 1]] })]]));
+  await scores(page, ['1 of 2']);
+  assert.match(await page.locator('td.why').innerText(), /claims the point, but the moves do not reach the goal.*older revision of Raft/);
 });
 
 test('the table says what a link does not prove, and its file can have the ids', async ({ open, page }) => {

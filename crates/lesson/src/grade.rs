@@ -40,7 +40,7 @@ pub fn grade(lesson: &Lesson, results: &Results) -> Result<Grade, String> {
     lesson.check_interpreter()?;
     let mut replays = Replays::new(lesson, None);
     while replays.test_code(results) {}
-    Ok(replays.grade(lesson, results, |_, _| false))
+    Ok(replays.grade(lesson, results))
 }
 
 /// Why results with the title of a lesson and another fingerprint are not graded.
@@ -80,35 +80,30 @@ impl Replays {
         self.code.get(&record.step)?.get(record.solution.as_ref()?.code()?)
     }
 
-    /// Grades results that have the fingerprint of the lesson, and whose code is tested. Where the replay
-    /// contradicts a record, `keeps_claim` gets it with the number of its task, and decides.
-    pub fn grade(
-        &mut self,
-        lesson: &Lesson,
-        results: &Results,
-        mut keeps_claim: impl FnMut(usize, &Record) -> bool,
-    ) -> Grade {
+    /// Grades results that have the fingerprint of the lesson, and whose code is tested.
+    pub fn grade(&mut self, lesson: &Lesson, results: &Results) -> Grade {
         let mut grade = Grade::default();
-        for (task, place) in lesson.tasks().enumerate() {
-            let record = results.answer_in(place);
-            let mut mark = record.map(|record| self.mark(&lesson.steps[place], record));
-            let claim =
-                record.filter(|it| it.right != (mark == Some(Ok(true))) && keeps_claim(task, it));
-            if let Some(record) = claim {
-                mark = Some(Ok(record.right));
-            }
-            grade.marks.push(mark.as_ref().map(|mark| *mark == Ok(true)));
+        for place in lesson.tasks() {
+            let Some(record) = results.answer_in(place) else {
+                grade.marks.push(None);
+                continue;
+            };
+            let mark = self.mark(&lesson.steps[place], record);
+            let is_right = mark == Ok(true);
+            grade.marks.push(Some(is_right));
 
             let mut remark =
                 |text: &str| grade.remarks.push(format!("in step {}, {text}", place + 1));
-            if record.is_some_and(|record| record.shown) {
+            if record.shown {
                 remark("the solution was shown");
             }
-            if claim.is_some() {
-                remark("the mark is unverified: the engine was corrected after the student’s run");
-            }
-            if let Some(Err(why)) = mark {
-                remark(&why);
+            match (mark, record.right) {
+                (Err(why), true) => remark(&format!("the link claims the point, but {why}")),
+                (Err(why), false) => remark(&why),
+                (Ok(false), true) => {
+                    remark("the link claims the point, but the replay does not confirm it");
+                }
+                (Ok(_), _) => {}
             }
         }
         if !results.finished {

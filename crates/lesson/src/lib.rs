@@ -36,8 +36,6 @@ pub mod practice;
 mod problem;
 pub mod progress;
 pub mod read;
-#[doc(hidden)]
-pub mod releases;
 pub mod results;
 pub mod review;
 mod revisions;

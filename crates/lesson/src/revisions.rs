@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 
 use super::runs::scenario_of;
 use super::{Lesson, Step};
-use interleave_catalog::listings;
 use interleave_catalog::revisions::changes_no_run;
 use interleave_scenario::Scenario;
 use interleave_scenario::parse::protocols_in;
@@ -28,12 +27,6 @@ impl Revisions {
             }
         }
         revisions
-    }
-
-    /// The revisions of every engine of this program.
-    pub fn of_all() -> Revisions {
-        let engines = listings().map(|it| (it.id.to_string(), it.revision));
-        Revisions([(LOAD.to_string(), LOAD_REVISION)].into_iter().chain(engines).collect())
     }
 
     fn get(&self, id: &str) -> Option<u32> {
@@ -61,17 +54,12 @@ impl Engine {
     }
 
     /// Returns the revision that it has among some others.
-    pub fn revision_in(&self, theirs: &Revisions) -> Option<u32> {
+    fn revision_in(&self, theirs: &Revisions) -> Option<u32> {
         let load = if self.has_load { theirs.get(LOAD)? } else { 0 };
         let named = theirs.get(self.id)?;
         let next = named.saturating_add(1);
         let revision = if changes_no_run(self.id, next) { next } else { named };
         Some(revision.saturating_add(load))
-    }
-
-    /// Returns true if it was corrected after some revisions.
-    pub fn is_newer_than(&self, theirs: &Revisions) -> bool {
-        self.revision_in(theirs).is_some_and(|theirs| theirs < self.revision)
     }
 
     /// Returns a remark if a student has worked on another revision of it.

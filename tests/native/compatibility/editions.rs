@@ -1,7 +1,6 @@
 //! Homework outlasts updates: the program keeps every published version of its tasks.
 //!
-//! `UPDATE_EXPECT=1 cargo test --test native compatibility::editions` writes a new edition, and the
-//! record of a new release.
+//! `UPDATE_EXPECT=1 cargo test --test native compatibility::editions` writes a new edition.
 
 use std::rc::Rc;
 
@@ -13,12 +12,11 @@ use interleave::lesson::read::read_full;
 use interleave::lesson::results::Results;
 use interleave::lesson::saved::Saved;
 use interleave::lesson::suspend::State;
-use interleave::lesson::{FullLesson, Step, editions, hand_in, library, link, releases};
-use interleave::scenario::parse::protocols_in;
+use interleave::lesson::{FullLesson, Step, editions, hand_in, library, link};
 use serde_json::json;
 
 use super::lessons::files;
-use super::{RELEASES, Release, path, read};
+use super::{RELEASES, Release, read};
 use crate::{expected, homework};
 
 /// The releases that have written result links.
@@ -104,21 +102,6 @@ fn the_tasks_of_every_release_are_kept() {
         for (id, text) in files(release.commit) {
             let kept = editions::find(&read_full(&id, &text).expect(&id).fingerprint());
             assert_eq!(kept.map(|kept| kept.id), Some(&*id), "{}", release.commit);
-        }
-    }
-}
-
-/// The first release with result links names no revisions in them.
-#[test]
-fn the_runs_of_every_release_are_recorded() {
-    for release in &WITH_RESULTS[1..] {
-        let file = format!("crates/lesson/releases/{}.txt", release.version);
-        if !path(&file).exists() {
-            expected::file(&format!("../{file}")).assert_eq(&releases::record().expect("lessons"));
-        }
-        let record = read(&file);
-        for (id, text) in files(release.commit) {
-            assert!(record.contains(&read_full(&id, &text).expect(&id).fingerprint()), "{id}");
         }
     }
 }
@@ -210,22 +193,10 @@ fn a_claim_in_a_released_link_earns_nothing() {
             let expected =
                 expected.map(|(it, mark)| if it.solution.is_some() { '0' } else { mark });
             let book = graded(&[lesson(&old.id, library::TEXTS)], &[&link]);
-            if book.rows()[0].is_unverified() {
-                assert!(has_corrected_engine(&old), "{}", old.id);
-            } else {
-                assert_eq!(marks(&book, 0), String::from_iter(expected), "{}", old.id);
-            }
+            assert_eq!(marks(&book, 0), String::from_iter(expected), "{}", old.id);
         }
         assert!(claims > 0, "{}", release.commit);
     }
-}
-
-/// Returns true if the lesson of a link uses an engine whose revision has risen since the first record.
-fn has_corrected_engine(old: &Released) -> bool {
-    let record = read(&format!("crates/lesson/releases/{}.txt", WITH_RESULTS[1].version));
-    let seen = editions::find(&old.results.fingerprint).expect(&old.id).lesson().expect(&old.id);
-    let mut engines = seen.steps.iter().flat_map(|step| protocols_in(&step.scenario));
-    engines.any(|it| !record.contains(&json!([it.id, it.revision]).to_string()))
 }
 
 #[test]

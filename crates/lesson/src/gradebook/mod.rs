@@ -22,7 +22,6 @@ use self::version::{Graded, Version};
 use super::editions::Kept;
 use super::hand_in::{self, Found, HandIn};
 use super::inbox::Delivery;
-use super::releases::Release;
 use super::results::Results;
 use super::{FullLesson, Step};
 use interleave_scenario::link::is_link;
@@ -42,7 +41,6 @@ pub struct Gradebook {
     equals: Vec<Vec<usize>>,
     /// The number of rows that have each id of a platform.
     rows_by_id: BTreeMap<String, usize>,
-    releases: Vec<Release>,
 }
 
 /// A task.
@@ -83,7 +81,6 @@ impl Gradebook {
             links: BTreeMap::new(),
             equals: Vec::new(),
             rows_by_id: BTreeMap::new(),
-            releases: Release::all(),
         })
     }
 
@@ -256,7 +253,7 @@ impl Gradebook {
         }
 
         let Graded { marks, mut remarks, engine_remarks } =
-            part.versions[version].grade(results, hand_in.revisions.as_ref(), &self.releases);
+            part.versions[version].grade(results, hand_in.revisions.as_ref());
         row.is_graded = true;
         if let Some(edition) = part.edition(version).filter(|_| version > 0) {
             remarks.insert(0, format!("the student had the tasks of edition {edition}"));

@@ -56,9 +56,6 @@ pub struct Mark {
     pub is_right: bool,
     /// What the link says.
     pub record: Record,
-    /// True if the verdict is the link's own, because the engine has changed the run since.
-    #[doc(hidden)]
-    pub is_unverified: bool,
 }
 
 impl Row {
@@ -71,12 +68,6 @@ impl Row {
     #[doc(hidden)]
     pub fn tasks(&self) -> usize {
         self.tasks
-    }
-
-    /// Returns true if some mark is the link's own claim.
-    #[doc(hidden)]
-    pub fn is_unverified(&self) -> bool {
-        self.all_marks().any(|mark| mark.is_unverified)
     }
 
     /// Returns true if a task is not graded, because the link has its lesson in another version.

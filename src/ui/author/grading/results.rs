@@ -42,7 +42,6 @@ pub fn Results(props: &ResultsProps) -> Html {
         let columns = if *with_ids { Columns::Ids } else { Columns::Standard };
         move |_| browser::save(&name, &book.csv_with(columns))
     };
-    let unverified = Vec::from_iter(book.rows().iter().filter(|row| row.is_unverified()));
     let onlesson = {
         let lesson = lesson.setter();
         move |event: Event| lesson.set(browser::event_value(&event).parse().unwrap_or(0))
@@ -79,14 +78,6 @@ pub fn Results(props: &ResultsProps) -> Html {
                 {"A result link shows that its answers work, but does not prove who found them, or at \
                   which attempt."}
             </p>
-            if !unverified.is_empty() {
-                <p id="unverified" class="faults">
-                    {"An engine was corrected after these students’ runs, so they keep unverified marks: "}
-                    for (place, row) in unverified.iter().enumerate() {
-                        {if place > 0 { "; " } else { "" }}<bdi>{row.student()}</bdi>
-                    }
-                </p>
-            }
             <Table book={book.clone()} columns={columns.clone()} only_remarks={*only_remarks} />
             if book.rows().iter().any(|row| row.is_graded) {
                 <Class book={book.clone()} {columns} />
