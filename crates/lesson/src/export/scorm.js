@@ -55,12 +55,64 @@
   let isOpen = isTrue(api.LMSInitialize(''));
   /** @param {string} name */
   const get = (name) => (isOpen ? String(api.LMSGetValue(`cmi.${name}`) ?? '') : '');
-  /** @type {(name: string, value: string | number) => boolean} */
-  const set = (name, value) => isTrue(api.LMSSetValue(`cmi.${name}`, String(value)));
+  /** @type {(name: string, value: string) => boolean} */
+  const put = (name, value) => isTrue(api.LMSSetValue(`cmi.${name}`, value));
 
   // The attempt may have begun with another version of the package. Its result is never lowered.
   let status = get('core.lesson_status');
   const earlier = Number(get('core.score.raw')) || 0;
+
+  /** The values that the platform's server is known to have. */
+  const committed = new Map(['suspend_data', 'core.lesson_status', 'core.score.raw'].map((name) => [name, get(name)]));
+  /** @type {Map<string, string>} The values that were set since the last successful commit. */
+  const uncommitted = new Map();
+  let hasFailed = false;
+
+  /** @type {(name: string, value: string | number) => boolean} */
+  const set = (name, value) => {
+    const isTaken = put(name, String(value));
+    if (isTaken) uncommitted.set(name, String(value));
+    return isTaken;
+  };
+
+  /**
+   * Returns a valid value of an element that differs from the new one, and claims no more than it.
+   * @param {string} name
+   * @param {string} value
+   */
+  const placeholder = (name, value) => {
+    /** @type {Record<string, string>} By the last part of the name. */
+    const byKind = {
+      suspend_data: committed.get(name) ?? '',
+      lesson_status: value === 'incomplete' ? 'browsed' : 'incomplete',
+      raw: committed.get(name) || '0.0',
+      min: '0.0',
+      max: '100.0',
+      weighting: '1.0',
+      exit: '',
+      type: 'numeric',
+      result: 'neutral',
+      time: '00:00:00',
+    };
+    return byKind[name.split('.').pop() ?? ''] ?? '0';
+  };
+
+  // Moodle sends only the values that differ from its last commit, even if that commit has failed. So
+  // after a failure, the values first get a commit with placeholders, and then count as changed again.
+  const commit = () => {
+    if (hasFailed) {
+      const lost = [...uncommitted].filter(([name, value]) => committed.get(name) !== value);
+      for (const [name, value] of lost) put(name, placeholder(name, value));
+      api.LMSCommit('');
+      for (const [name, value] of lost) put(name, value);
+    }
+    hasFailed = !isTrue(api.LMSCommit(''));
+    if (hasFailed) return false;
+    for (const [name, value] of uncommitted) committed.set(name, value);
+    uncommitted.clear();
+    return true;
+  };
+
   // Interactions are optional. A platform without them has no count.
   const hasInteractions = /^\d+$/.test(get('interactions._count'));
 
@@ -96,13 +148,14 @@
     }
     if (hasInteractions) interactions.forEach(record);
     // At once, because browsers may block the platform's requests while a page closes.
-    if (isUrgent) answers.push(isTrue(api.LMSCommit('')));
+    if (isUrgent) answers.push(commit());
     return answers.every(Boolean);
   };
 
   const finish = () => {
     if (!isOpen) return;
     isOpen = false;
+    if (hasFailed) commit();
     const seconds = Math.round(performance.now() / 1000);
     set('core.session_time', clock([seconds / 3600, (seconds / 60) % 60, seconds % 60]));
     api.LMSFinish('');
