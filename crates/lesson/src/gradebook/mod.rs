@@ -6,6 +6,7 @@ mod class;
 mod part;
 mod replay;
 mod row;
+mod senders;
 mod table;
 mod version;
 
@@ -17,6 +18,7 @@ use self::part::Part;
 pub use self::replay::Replay;
 use self::row::{Coverage, Sheet};
 pub use self::row::{Mark, Row};
+use self::senders::Senders;
 pub use self::table::Columns;
 use self::version::{Graded, Version};
 use super::editions::Kept;
@@ -39,8 +41,7 @@ pub struct Gradebook {
     links: BTreeMap<String, usize>,
     /// The rows that have each link.
     equals: Vec<Vec<usize>>,
-    /// The number of rows that have each id of a platform.
-    rows_by_id: BTreeMap<String, usize>,
+    senders: Senders,
 }
 
 /// A task.
@@ -80,7 +81,7 @@ impl Gradebook {
             current: None,
             links: BTreeMap::new(),
             equals: Vec::new(),
-            rows_by_id: BTreeMap::new(),
+            senders: Senders::default(),
         })
     }
 
@@ -119,10 +120,12 @@ impl Gradebook {
 
     /// Takes what a student has sent. Each link in it will get a row, and so will the lack of one.
     pub fn receive(&mut self, delivery: Delivery) {
-        let Delivery { file, identity, platform_id, doubts, texts, mut problems, is_list } =
-            delivery;
+        let Delivery { file, identity, platform_id, doubts, texts, mut problems, .. } = delivery;
+        let Delivery { is_archived, is_list, .. } = delivery;
         let found = hand_in::find(&texts);
-        let mut row = Row { file, identity, platform_id, remarks: doubts, ..Row::default() };
+        let mut row = Row { file, identity, platform_id, is_archived, ..Row::default() };
+        row.is_doubted = !doubts.is_empty();
+        row.remarks.clone_from(&doubts);
         if found.is_empty() {
             let why = problems.pop().unwrap_or_else(|| lack_of_link(&texts, &row).to_string());
             row.remarks.extend(problems);
@@ -141,8 +144,8 @@ impl Gradebook {
                 continue;
             }
             self.waiting.push_back((row.clone(), Ok(link)));
-            // Problems are about the whole delivery, and one row is enough for them.
-            row.remarks.clear();
+            // One row is enough for the problems of a delivery, but a doubt is about every row.
+            row.remarks.clone_from(&doubts);
         }
     }
 
@@ -199,8 +202,7 @@ impl Gradebook {
             }
         }
         remarks.extend(equality);
-        let namesakes = self.rows_by_id.get(&row.platform_id).filter(|count| **count > 1);
-        remarks.extend(namesakes.map(|count| format!("the same id is in {count} rows")));
+        remarks.extend(self.senders.remarks(row));
         remarks.join("; ")
     }
 
@@ -302,9 +304,7 @@ impl Gradebook {
             self.rows.iter_mut().for_each(|row| arrange(&self.parts, row));
         }
         arrange(&self.parts, &mut row);
-        if !row.platform_id.is_empty() {
-            *self.rows_by_id.entry(row.platform_id.clone()).or_default() += 1;
-        }
+        self.senders.add(&row);
         self.rows.push(row);
     }
 }

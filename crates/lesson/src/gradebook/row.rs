@@ -20,6 +20,10 @@ pub struct Row {
     pub is_graded: bool,
     /// The student's id on the platform; empty if the export has none.
     pub(super) platform_id: String,
+    /// True if it was in an archive.
+    pub(super) is_archived: bool,
+    /// True if a remark says why its identity is missing or may be wrong.
+    pub(super) is_doubted: bool,
     pub(super) remarks: Vec<String>,
     /// What its link has for each lesson.
     pub(super) coverage: Vec<Coverage>,

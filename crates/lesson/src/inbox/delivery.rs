@@ -13,6 +13,8 @@ pub struct Delivery {
     pub identity: String,
     /// The sender's id on the platform; empty if the export has none.
     pub(crate) platform_id: String,
+    /// True if it is in an archive, where a platform would have named its sender.
+    pub(crate) is_archived: bool,
     /// Why the identity may be wrong or is missing, one clause each.
     pub(crate) doubts: Vec<String>,
     /// Its texts, with all encodings undone. A link may be in several, as in the two forms of a

@@ -169,7 +169,7 @@ fn canvas_quiz(name: &str) -> Naming<'_> {
 fn canvas(name: &str) -> Naming<'_> {
     name.match_indices('_').find_map(|(shared, _)| {
         let (student, rest) = (&name[..shared], &name[shared + 1..]);
-        let is_file = rest.split_once('_').is_some_and(|(id, _)| is_number(id) && id.len() >= 4);
+        let is_file = rest.split_once('_').is_some_and(|(id, _)| is_number(id));
         if !is_file && !matches!(rest, "text.html" | "link.html") {
             return None;
         }

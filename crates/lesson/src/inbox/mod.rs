@@ -112,6 +112,7 @@ fn read_archive<'a>(
     Ok(Box::new(groups.into_iter().flat_map(move |group| {
         let is_guessed = !group.name.is_ascii() && archive.has_guessed_paths();
         let deliveries = read_group(&file, &archive, group, &inside);
+        let deliveries = deliveries.map(|it| Delivery { is_archived: true, ..it });
         deliveries.map(move |it| if is_guessed { it.guessed_from("code page 850") } else { it })
     })))
 }

@@ -10,6 +10,9 @@ pub const SAMPLE: usize = 30;
 
 const GUESSED: &str = "the identity is a guess, as no column has a header such as Name or ID";
 
+const TRANSPOSED: &str = "the sender is unknown, as the row begins with a label; \
+    each student needs a row, not a column";
+
 /// A row of a table.
 #[derive(Default)]
 pub struct Row {
@@ -54,6 +57,14 @@ impl Row {
 
     fn labels(&self) -> Vec<(usize, Label)> {
         self.values().filter_map(|(column, text)| Some((column, Label::of(text)?))).collect()
+    }
+
+    /// Returns true for `Link, LINK, LINK`: its first cell says what the others are, not whose.
+    fn is_labelled_list(&self) -> bool {
+        let [(0, label), rest @ ..] = &self.cells[..] else { return false };
+        Label::of(label.shown.trim()) == Some(Label::Other)
+            && !rest.is_empty()
+            && rest.iter().all(|(_, content)| content.has_link())
     }
 
     /// Returns true for a sentence such as `Hi, my link is …`.
@@ -142,19 +153,23 @@ pub fn deliveries<'a>(file: &str, mut rows: impl Iterator<Item = Row> + 'a) -> D
     let rows = sample.into_iter().chain(rows).filter(move |row| !is_heading(row) && !row.is_rule());
     let file = file.to_string();
     Box::new(rows.map(move |mut row| {
-        let identity = if must_guess { guess_identity(&row) } else { identity_of(&row, &labels) };
-        let mut doubts = Vec::new();
-        if must_guess && row.cells.iter().any(|(_, content)| !content.has_link()) {
+        let mut identity =
+            if must_guess { guess_identity(&row) } else { identity_of(&row, &labels) };
+        let (mut platform_id, mut doubts) = (id_of(&row, &labels, id_column), Vec::new());
+        if row.is_labelled_list() {
+            (identity, platform_id) = Default::default();
+            doubts.push(TRANSPOSED.to_string());
+        } else if must_guess && row.cells.iter().any(|(_, content)| !content.has_link()) {
             doubts.push(if identity.is_empty() { identity::MISSING } else { GUESSED }.to_string());
         }
         Delivery {
             file: format!("{file}, {}", row.place),
             identity,
             doubts,
-            platform_id: id_of(&row, &labels, id_column),
-            is_list: false,
+            platform_id,
             problems: row.problem.take().into_iter().collect(),
             texts: row.into_cells().flat_map(Content::into_texts).collect(),
+            ..Delivery::default()
         }
     }))
 }
