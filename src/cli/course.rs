@@ -52,9 +52,8 @@ pub fn check(text: &str, depth: Depth, progress: &Progress) -> Checked {
 /// Returns the link of a course that has no errors. Prints all errors but the last, which it returns.
 pub fn link(word: &str, text: &str) -> Result<String, String> {
     match check(text, Depth::Steps, &Progress::spinner()) {
-        checked if checked.passed() => {
-            link::encode(text).map_err(|error| format!("{}: {error}", lesson::name(word)))
-        }
+        checked if checked.passed() => link::encode(&lesson::for_students(text))
+            .map_err(|error| format!("{}: {error}", lesson::name(word))),
         checked => Err(errors(word, &checked.played.problems)),
     }
 }

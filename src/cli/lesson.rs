@@ -7,13 +7,14 @@ use std::task::Poll;
 
 use serde_json::{Value, json};
 
-use super::Out;
 use super::input::{self, Loaded};
 use super::progress::Progress;
+use super::{Out, remark};
 use crate::check::turns::turn;
 use crate::lesson::code::CodeTask;
 use crate::lesson::read::{BYTES_MAX, Reading, is_lesson, read_full};
 use crate::lesson::review::Problem;
+use crate::lesson::sharing::StudentCopy;
 use crate::lesson::{FullLesson, course, library, link, own};
 use crate::protocols::blocks::phrases::counted;
 use crate::scenario::diagnostic::{nearest, quote, words_of};
@@ -126,9 +127,18 @@ pub fn review_step(
 pub fn link(word: &str, markdown: &str) -> Result<String, String> {
     let named = |error: &String| format!("{}: {error}", name(word));
     match check(markdown, Depth::Steps, &Progress::spinner()).lines(true) {
-        errors if errors.is_empty() => link::encode(markdown).map_err(|error| named(&error)),
+        errors if errors.is_empty() => {
+            link::encode(&for_students(markdown)).map_err(|error| named(&error))
+        }
         errors => Err(input::last_of(errors.iter().map(named).collect())),
     }
+}
+
+/// Returns what students get of a lesson or a course, and prints what its author should know of that.
+pub fn for_students(text: &str) -> String {
+    let copy = StudentCopy::of(text);
+    copy.warnings().iter().for_each(|warning| remark(&format!("warning: {warning}")));
+    copy.text
 }
 
 impl Checked {

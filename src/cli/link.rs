@@ -16,6 +16,7 @@ const LINK_EXAMPLES: &str = "\
 Without `--url`, the link starts with `#`. Append it to the address of your site.
 If SCENARIO is a link that contains a lesson or a course, and `--url` is missing, the command prints
 the text of that lesson or course.
+The link of a lesson or a course leaves out your comments and the solutions of code tasks.
 The command does not test the code tasks of a lesson. Use `interleave check` for that.
 
 Examples:

@@ -8,7 +8,7 @@ use interleave::lesson::attempt::{Attempt, Verdict};
 use interleave::lesson::gradebook::{Gradebook, Replay};
 use interleave::lesson::inbox::Delivery;
 use interleave::lesson::judge::Condition;
-use interleave::lesson::results::Results;
+use interleave::lesson::results::{Record, Results};
 use interleave::lesson::{Lesson, Task, course, hand_in, library, link, own};
 use interleave::scenario::link::{encode_text, open_full, text_of};
 use interleave::sim::session::Watch;
@@ -56,7 +56,7 @@ fn lessons_without_code() -> impl Iterator<Item = Lesson> {
 }
 
 /// The results of a student who has done everything right.
-fn perfect(lesson: &Lesson, name: &str) -> Results {
+pub fn perfect(lesson: &Lesson, name: &str) -> Results {
     let mut results = Results { name: name.to_string(), finished: true, ..Results::new(lesson) };
     for record in &mut results.records {
         let step = &lesson.steps[record.step];
@@ -134,19 +134,21 @@ fn the_runs_decide_and_not_the_verdicts_in_the_link() {
         link_of(LESSON, "C", |results| results.records[0].answer = Some(7)),
         link_of(LESSON, "D", |results| act(results, "at 1s crash n1")),
         link_of(LESSON, "E", |results| act(results, "seed 2")),
-        link_of(LESSON, "F", |it| (it.records[1].solution, it.records[1].shown) = (None, true)),
+        link_of(LESSON, "F", |it| {
+            it.records[1] = Record { step: 1, shown: true, ..Record::default() }
+        }),
         link_of(LESSON, "G", |results| results.records = vec![results.records[0].clone(); 3]),
         link_of(&LESSON.replace("One wins.", "A majority."), "H", |_| ()),
         link_of(&LESSON.replace("seed 1", "seed 2"), "I", |_| ()),
-        link_of(&LESSON.replace("Two", "Many"), "J", |_| ()),
+        link_of(&LESSON.replace("Two", "Many").replace("seed 1", "seed 2"), "J", |_| ()),
         link_of(LESSON, "K", |_| ())[..80].to_string(),
     ];
     let expected = [
         r#""A",1,1,2,2,"""#,
-        r#""B",0,1,1,2,"""#,
-        r#""C",0,1,1,2,"in step 1, the answer is none of the choices""#,
-        r#""D",1,0,1,2,"in step 2, the moves fail: This exercise does not allow the action “crash”""#,
-        r#""E",1,0,1,2,"in step 2, the moves cannot be replayed: `seed 2`: expected `at TIME ACTION`""#,
+        r#""B",0,1,1,2,"in step 1, the link claims the point, but the replay does not confirm it""#,
+        r#""C",0,1,1,2,"in step 1, the link claims the point, but the answer is none of the choices""#,
+        r#""D",1,0,1,2,"in step 2, the link claims the point, but the moves fail: This exercise does not allow the action “crash”""#,
+        r#""E",1,0,1,2,"in step 2, the link claims the point, but the moves cannot be replayed: `seed 2`: expected `at TIME ACTION`""#,
         r#""F",1,0,1,2,"in step 2, the solution was shown""#,
         r#""G",1,,1,2,"""#,
         r#""H",1,1,2,2,"""#,
@@ -164,7 +166,7 @@ fn a_name_stays_text_in_a_spreadsheet() {
         ("May", "May".to_string()),
         ("Zoë \"Z\", 李", "Zoë \"\"Z\"\", 李".to_string()),
         ("a\r\n=1+1", "'a  =1+1".to_string()),
-        ("\t=A1", "'=A1".to_string()),
+        ("\t=B1", "'=B1".to_string()),
         ("Bob;=now()", "Bob;'=now()".to_string()),
     ];
     let values =
@@ -332,10 +334,9 @@ fn a_hand_in_from_another_revision_of_an_engine_is_marked() {
         &other("an older", now - 1),
         &other("a newer", now + 1),
         r#""A",1,1,2,2,"""#,
-        "\"A\",0,1,1,2,\"in step 1, the student’s page has judged otherwise, perhaps with an older \
-         revision of the engine\"",
+        r#""A",0,1,1,2,"in step 1, the link claims the point, but the replay does not confirm it""#,
     ];
-    assert_eq!(rows(&links), expected);
+    assert_eq!(links.map(|link| rows(&[link]).remove(0)), expected);
 }
 
 #[test]
@@ -425,7 +426,7 @@ fn one_link_covers_a_course() {
         r#""'-","A",1,1,1,1,4,4,"""#,
         r#""'-","B",1,1,,,2,4,"""#,
         r#""'-","C",1,1,1,1,4,4,"in “Again”, in step 2, the solution was shown""#,
-        r#""'-","D",1,1,0,1,3,4,"""#,
+        r#""'-","D",1,1,0,1,3,4,"in “Again”, in step 1, the link claims the point, but the replay does not confirm it""#,
         r#""'-","E",1,1,,,2,4,"in “Again”, the link is from another version of this lesson""#,
         r#""'-","F",1,1,,,2,4,"the link’s course lacks “Again”; “Third” is not in this course""#,
         r#""'-","G",,,,,,4,"the link is from another course, “Term”""#,

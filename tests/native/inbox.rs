@@ -345,7 +345,8 @@ fn a_list_whose_names_are_not_read_gets_a_remark() {
 
     for line in ["Bob B: LINK", "Bob B,LINK", "Bob B;LINK", "[Bob B](LINK)"] {
         let body = format!("Ada: {wrong}\n{}", line.replace("LINK", &right));
-        assert_eq!(grade("a.eml", mail("cy@a.org", &body))[1].remark, "it stands after “Bob B”");
+        let remark = &grade("a.eml", mail("cy@a.org", &body))[1].remark;
+        assert_eq!(remark, "it stands after “Bob B”; the same sender is in 2 rows");
     }
     let table = format!("Name,Link\nBob,{right}");
     let late = grade("a.eml", mail_with_file("cy@a.org", "a.csv", table.as_bytes()));

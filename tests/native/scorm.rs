@@ -155,7 +155,12 @@ fn a_long_solution_loses_its_own_moves_and_grading_says_so() {
     assert_eq!((detail, back.score()), (Detail::SomeMoves, Some(100)));
     assert_eq!(back.lessons[1], state.lessons[1]);
     let remarks = grade(&lessons[0], &back.lessons[0].results).expect("a grade").remarks;
-    assert_eq!(remarks, ["in step 1, the learning platform had no room for the moves"]);
+    assert_eq!(
+        remarks,
+        [
+            "in step 1, the link claims the point, but the learning platform had no room for the moves"
+        ]
+    );
 }
 
 #[test]

@@ -14,6 +14,7 @@ use super::attempt::Attempt;
 use super::course::Course;
 use super::results::{Record, Results};
 use super::revisions::Revisions;
+use super::version::ChoiceId;
 use interleave_model::types::Time;
 use interleave_scenario::link::packed;
 
@@ -50,48 +51,88 @@ struct Payload {
     revisions: Option<Revisions>,
 }
 
-/// The title, the fingerprint, `finished` and the records. Without keys, long courses fit a link.
+/// The title, the fingerprint, `finished`, the records and the id. Without the names of fields, long
+/// courses fit a link.
 #[derive(Serialize, Deserialize)]
-struct ShortResults(String, String, bool, Vec<ShortRecord>);
+struct ShortResults(
+    String,
+    String,
+    bool,
+    Vec<ShortRecord>,
+    #[serde(default, skip_serializing_if = "String::is_empty")] String,
+);
 
-/// The step, the answer, the solution, `right`, the attempts, the hints and `shown`.
+/// The step, the answer, the solution, `right`, the attempts, the hints, `shown`, the task and the
+/// choice.
 #[derive(Serialize, Deserialize)]
-struct ShortRecord(usize, Option<usize>, Option<(Vec<String>, Time)>, bool, usize, usize, bool);
+struct ShortRecord(
+    usize,
+    Option<usize>,
+    Option<(Vec<String>, Time)>,
+    bool,
+    usize,
+    usize,
+    bool,
+    #[serde(default, skip_serializing_if = "String::is_empty")] String,
+    #[serde(default, skip_serializing_if = "Option::is_none")] Option<ChoiceId>,
+);
 
-impl From<&Results> for ShortResults {
-    fn from(results: &Results) -> ShortResults {
-        let tried = results.records.iter().filter(|it| it.is_answered() || it.attempts > 0);
+impl From<Results> for ShortResults {
+    fn from(Results { title, fingerprint, finished, records, id, .. }: Results) -> ShortResults {
+        let tried = records.into_iter().filter(|it| it.is_answered() || it.attempts > 0);
         let records = tried.map(|it| {
-            let solution = it.solution.clone().map(|Attempt { actions, until }| (actions, until));
-            ShortRecord(it.step, it.answer, solution, it.right, it.attempts, it.hints, it.shown)
+            let Record { step, answer, right, attempts, hints, shown, task, choice, .. } = it;
+            let solution = it.solution.map(|Attempt { actions, until }| (actions, until));
+            ShortRecord(step, answer, solution, right, attempts, hints, shown, task, choice)
         });
-        let Results { title, fingerprint, finished, .. } = results;
-        ShortResults(title.clone(), fingerprint.clone(), *finished, records.collect())
+        ShortResults(title, fingerprint, finished, records.collect(), id)
     }
 }
 
 impl From<ShortResults> for Results {
-    fn from(ShortResults(title, fingerprint, finished, records): ShortResults) -> Results {
-        let record = |ShortRecord(step, answer, solution, right, attempts, hints, shown)| {
+    fn from(ShortResults(title, fingerprint, finished, records, id): ShortResults) -> Results {
+        let records = records.into_iter().map(|it| {
+            let ShortRecord(step, answer, solution, right, attempts, hints, shown, task, choice) =
+                it;
             let solution = solution.map(|(actions, until)| Attempt { actions, until });
-            Record { step, answer, solution, right, attempts, hints, shown, ..Record::default() }
-        };
-        let records = records.into_iter().map(record).collect();
-        Results { title, fingerprint, name: String::new(), finished, records }
+            let (title, words) = Default::default();
+            Record {
+                step,
+                title,
+                answer,
+                solution,
+                words,
+                right,
+                attempts,
+                hints,
+                shown,
+                task,
+                choice,
+            }
+        });
+        Results {
+            title,
+            fingerprint,
+            name: String::new(),
+            finished,
+            records: records.collect(),
+            id,
+        }
     }
 }
 
 /// Writes the result link of a lesson: the fragment from its `#`.
 pub fn of_lesson(lesson: &FullLesson, results: &Results) -> Result<String, String> {
-    with_revisions(results, &Revisions::of([&lesson.lesson]))
+    with_revisions(&results.clone().identified(lesson), &Revisions::of([&lesson.lesson]))
 }
 
 /// Writes the result link of a course, given the results in each of its lessons.
 pub fn of_course(course: &Course, name: &str, results: &[Results]) -> Result<String, String> {
+    let lessons = results.iter().zip(&course.lessons);
     pack(&json(&Payload {
         name: name.to_string(),
         course: Some(course.title.clone()),
-        lessons: results.iter().map(ShortResults::from).collect(),
+        lessons: lessons.map(|(it, lesson)| it.clone().identified(lesson).into()).collect(),
         revisions: Some(Revisions::of(course.lessons.iter().map(|full| &full.lesson))),
     })?)
 }

@@ -43,15 +43,18 @@ mod runs;
 #[doc(hidden)]
 pub mod saved;
 mod screens;
+pub mod sharing;
 pub mod suspend;
 mod telling;
 #[doc(hidden)]
 pub mod testing;
 pub mod tracking;
+pub mod version;
 
 use serde::{Deserialize, Serialize};
 
 pub use self::full::FullLesson;
+use self::version::Version;
 use interleave_model::types::Time;
 
 #[doc(hidden)]
@@ -59,10 +62,16 @@ pub use self::runs::EVENTS_MAX;
 
 /// A lesson.
 #[doc(hidden)]
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Lesson {
     /// Its name in addresses: `who-is-in-charge`.
     pub id: String,
+    /// True if its file gives that id, which then stays through corrections.
+    #[serde(skip)]
+    pub has_id: bool,
+    /// The versions that its author has shared, the oldest first.
+    #[serde(skip)]
+    pub shared: Vec<Version>,
     /// The title.
     pub title: String,
     /// The question that leads to it, as a newcomer would ask it.

@@ -3,7 +3,7 @@
 use xxhash_rust::xxh64::xxh64;
 
 use super::problem::{Problem, refusal};
-use super::read::{Reading, normalized};
+use super::read::{IN_COURSE, OWN, Reading, normalized};
 use super::{FullLesson, Lesson};
 
 /// The lesson with which an author begins.
@@ -15,8 +15,8 @@ pub fn read(markdown: &str) -> Result<Lesson, Problem> {
     read_full(markdown)?.into_released().map_err(|it| refusal(&it, "own::read_full"))
 }
 
-/// Reads such a lesson. Its id comes from its text and has a dot, which no id of the site has. So
-/// its progress is stored apart from that of every other lesson. It leads to no next lesson.
+/// Reads such a lesson. Unless its file gives an id, that comes from its text. It leads to no next
+/// lesson.
 pub fn read_full(markdown: &str) -> Result<FullLesson, Problem> {
     reading(markdown).opened()
 }
@@ -33,8 +33,24 @@ pub fn read_all(markdown: &str) -> Result<FullLesson, Vec<Problem>> {
 /// Like [`read_full`], with as much of the lesson as can be read.
 #[doc(hidden)]
 pub fn reading(markdown: &str) -> Reading {
-    let id = format!("own.{:016x}", xxh64(normalized(markdown).trim_end().as_bytes(), 0));
+    let id = format!("{OWN}{:016x}", xxh64(normalized(markdown).trim_end().as_bytes(), 0));
     let mut reading = Reading::of(&id, markdown);
     reading.lesson.lesson.next = None;
     reading
+}
+
+/// The same for a lesson in the course with this title. Here the id comes from the two titles.
+pub(crate) fn reading_in(course: &str, markdown: &str) -> Reading {
+    let mut reading = reading(markdown);
+    let lesson = &mut reading.lesson.lesson;
+    if !lesson.has_id {
+        let titles = format!("{course}\n{}", lesson.title);
+        lesson.id = format!("{IN_COURSE}{:016x}", xxh64(titles.as_bytes(), 0));
+    }
+    reading
+}
+
+/// Returns true for the id of such a lesson.
+pub fn is_id(id: &str) -> bool {
+    id.strip_prefix(OWN).or(id.strip_prefix(IN_COURSE)).is_some_and(|name| !name.contains('.'))
 }

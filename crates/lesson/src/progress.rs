@@ -132,6 +132,33 @@ impl Progress {
         self.record().is_none_or(Record::is_answered)
     }
 
+    /// Returns true if the reader has reached the last step, and every task has a result.
+    pub fn is_done(&self) -> bool {
+        match self.results.records.len() {
+            0 => self.is_last(),
+            tasks => self.results.finished && self.results.answered() == tasks,
+        }
+    }
+
+    /// Takes the results as they are saved. Another tab may have changed them.
+    pub fn set_results(&mut self, results: Results) {
+        if results.is_of(&self.lesson) {
+            self.results = results;
+        }
+    }
+
+    /// Continues the present task after a reload, with the answer and the hints that it had. Neither
+    /// counts again.
+    pub fn resume(&mut self, answer: Option<usize>, hints: usize, has_moves: bool) {
+        let results = self.results.clone();
+        if let Some(answer) = answer {
+            self.answer(answer);
+        }
+        (0..hints).for_each(|_| self.hint());
+        self.task.is_counted = has_moves && self.record().is_some_and(|it| it.attempts > 0);
+        self.results = results;
+    }
+
     /// The record of the present task.
     pub fn record(&self) -> Option<&Record> {
         self.results.records.iter().find(|record| record.step == self.step)

@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh64::xxh64;
 
 use super::attempt::Attempt;
-use super::{Answers, Lesson, Prediction, Task};
+use super::version::{ChoiceId, TaskId, Version};
+use super::{Answers, Lesson, Prediction, Step, Task, own};
 
 /// A reader's results in one version of a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -19,6 +20,9 @@ pub struct Results {
     pub finished: bool,
     /// A record for each task, in order.
     pub records: Vec<Record>,
+    /// The id of an own lesson, if its file gives one.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub id: String,
 }
 
 /// What a reader has done in a prediction or an exercise.
@@ -42,6 +46,12 @@ pub struct Record {
     pub hints: usize,
     /// True if the page has shown the lesson's solution before the reader had one.
     pub shown: bool,
+    /// The key of its task, once the results in an own lesson are [identified](Results::identified).
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub task: String,
+    /// The same for the choice that was answered.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub choice: Option<ChoiceId>,
 }
 
 impl Record {
@@ -53,6 +63,40 @@ impl Record {
     /// Returns true if the exercise is solved, but a learning platform had no room for the moves.
     pub fn lacks_moves(&self) -> bool {
         self.solution == Some(Attempt::default())
+    }
+
+    /// Adds a later record of the same task. The first answer or solution stays.
+    pub(super) fn merge(&mut self, later: &Record) {
+        let attempts = self.attempts.max(later.attempts);
+        if self.answer.is_none() && self.solution.is_none() {
+            let (hints, shown) = (self.hints.max(later.hints), self.shown || later.shown);
+            *self = Record { hints, shown, ..later.clone() };
+        }
+        self.attempts = attempts;
+    }
+
+    /// Returns it as the record of a task in another version, unless its answer has no meaning there.
+    fn moved_to(&self, step: &Step, task: &TaskId) -> Option<Record> {
+        let mut moved = Record { step: task.step, title: step.title.clone(), ..self.clone() };
+        match (&step.task, self.answer) {
+            (Task::Predict(Prediction { answers: Answers::Choices(all), .. }), Some(_)) => {
+                let place = match self.choice {
+                    Some(choice) => task.find(choice)?,
+                    None => all.iter().position(|choice| self.words.contains(&choice.text))?,
+                };
+                (moved.answer, moved.words) = (Some(place), vec![all[place].text.clone()]);
+            }
+            // With another seed, the same index is another answer.
+            (Task::Predict(it), Some(answer)) if self.task.is_empty() => {
+                let blank = it.answers.blank();
+                if blank.is_some_and(|it| !self.words.contains(&it.form.words(answer))) {
+                    return None;
+                }
+            }
+            (Task::Predict(_), Some(_)) | (Task::Exercise(_), None) => {}
+            _ => return None,
+        }
+        Some(moved)
     }
 }
 
@@ -78,45 +122,77 @@ impl Results {
             && self.records.iter().map(|record| record.step).eq(lesson.tasks())
     }
 
-    /// Returns these results for another version of their lesson. A task keeps its record if it has kept
-    /// its title, and a prediction the chosen answer.
-    #[doc(hidden)]
-    pub fn carried_over(self, lesson: &Lesson) -> Results {
-        if self.is_of(lesson) {
+    /// Returns them with the keys of their tasks, if they are from a version that an own lesson knows.
+    /// Our lessons need no keys, because the program has all their editions.
+    pub fn identified(mut self, lesson: &Lesson) -> Results {
+        // The preview of an own lesson has no id.
+        if !own::is_id(&lesson.id) && !lesson.id.is_empty() {
             return self;
         }
-        let mut new = Results { name: self.name, finished: self.finished, ..Results::new(lesson) };
-        let mut unused = self.records;
-        for record in &mut new.records {
-            // Tasks with the same title take its records in order, so that none counts twice.
-            let Some(place) = unused.iter().position(|old| old.title == record.title) else {
-                continue;
-            };
-            let old = unused.remove(place);
-            let answer = match (&lesson.steps[record.step].task, old.answer) {
-                (Task::Exercise(_), None) => None,
-                // With another seed, the same index is another answer.
-                (Task::Predict(Prediction { answers, .. }), Some(answer))
-                    if answers
-                        .blank()
-                        .is_some_and(|it| !old.words.contains(&it.form.words(answer))) =>
-                {
-                    continue;
-                }
-                (Task::Predict(Prediction { answers: Answers::Server(_), .. }), Some(_)) => {
-                    old.answer
-                }
-                (Task::Predict(Prediction { answers: Answers::Choices(all), .. }), Some(_)) => {
-                    match all.iter().position(|choice| old.words.contains(&choice.text)) {
-                        None => continue,
-                        place => place,
-                    }
-                }
-                _ => continue,
-            };
-            *record = Record { step: record.step, answer, ..old };
+        let present = lesson.version();
+        let is_theirs = |version: &&Version| version.fingerprint == self.fingerprint;
+        let Some(version) = [&present].into_iter().chain(&lesson.shared).find(is_theirs) else {
+            return self;
+        };
+        for record in &mut self.records {
+            if let Some(task) = version.task_in(record.step) {
+                record.task.clone_from(&task.key);
+                record.choice = record.answer.and_then(|it| task.choices.get(it).copied());
+            }
         }
-        new
+        if lesson.has_id {
+            self.id.clone_from(&lesson.id);
+        }
+        self
+    }
+
+    /// Returns true if they name their tasks by keys.
+    pub(super) fn has_keys(&self) -> bool {
+        self.records.iter().any(|record| !record.task.is_empty())
+    }
+
+    /// Returns true if they are from some version of an own lesson. Where both have an id, that decides.
+    pub fn belongs_to(&self, lesson: &Lesson) -> bool {
+        if lesson.has_id && !self.id.is_empty() {
+            return self.id == lesson.id;
+        }
+        let present = lesson.version();
+        let is_known = |version: &Version| {
+            !version.tasks.is_empty() && version.fingerprint == self.fingerprint
+        };
+        [&present].into_iter().chain(&lesson.shared).any(is_known)
+            || self.records.iter().any(|record| present.task(&record.task).is_some())
+    }
+
+    /// Returns these results for another version of their lesson: see [`Results::carry`].
+    pub fn carried_over(self, lesson: &Lesson) -> Results {
+        self.carry(lesson).0
+    }
+
+    /// Returns them for another version of their lesson, and the results that have no task there.
+    ///
+    /// A record follows the key of its task. Without a key, it follows the title of its step, and may
+    /// no longer hold: see [`Saved::replay`](crate::saved::Saved::replay).
+    pub fn carry(self, lesson: &Lesson) -> (Results, Vec<Record>) {
+        if self.is_of(lesson) {
+            return (self, Vec::new());
+        }
+        let Results { name, finished, records: mut left, .. } = self.identified(lesson);
+        let mut new = Results { name, finished, ..Results::new(lesson) };
+        for (record, task) in new.records.iter_mut().zip(lesson.version().tasks) {
+            let is_it = |old: &Record| match old.task.is_empty() {
+                true => old.title == record.title,
+                false => old.task == task.key,
+            };
+            // Tasks with the same title take its records in order, so that none counts twice.
+            let Some(place) = left.iter().position(is_it) else { continue };
+            if let Some(moved) = left[place].moved_to(&lesson.steps[task.step], &task) {
+                *record = moved;
+                left.remove(place);
+            }
+        }
+        left.retain(Record::is_answered);
+        (new, left)
     }
 
     /// The number of tasks that have a result.

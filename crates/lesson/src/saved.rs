@@ -1,9 +1,12 @@
-//! Results that were saved with another version of a lesson, or with other engines.
+//! A reader's results in all versions of a lesson, as the browser keeps them.
 //!
-//! The page shows a mark only if grading would give it. So such results are replayed once, and a task
-//! whose result no longer holds opens again.
+//! The page shows a mark only if grading would give it. So results of another version, or of other
+//! engines, are replayed once, and a task whose result no longer holds opens again.
+
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
+use xxhash_rust::xxh64::xxh64;
 
 use super::attempt::Verdict;
 use super::code::CodeTask;
@@ -12,58 +15,72 @@ use super::revisions::Revisions;
 use super::{Lesson, Step, Task};
 use interleave_check::turns::end_turn;
 
-/// The number of other versions whose results are kept.
-const OTHERS_MAX: usize = 4;
-
 /// What the browser keeps for a lesson. Its JSON is that of [`Results`] with further keys.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Saved {
-    latest: Results,
-    further: Further,
-}
-
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[serde(default)]
-struct Further {
-    /// The engines that have judged the latest results.
+pub struct Saved {
+    #[serde(flatten)]
+    latest: Results,
+    /// The engines that have judged the latest results; none while those await a replay.
+    #[serde(default)]
     revisions: Revisions,
     /// The steps whose tasks have lost their results.
+    #[serde(default)]
     reopened: Vec<usize>,
-    /// The results in other versions. A course may keep one while the site shows the next.
+    /// The results in other versions, the latest first. A course may keep one while the site shows the
+    /// next.
+    #[serde(default)]
     others: Vec<Results>,
+    /// For each id under which other versions are saved, a hash of what was taken from there.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    adopted: BTreeMap<String, String>,
 }
 
 impl Saved {
     /// Reads what this or an earlier release has written.
     pub fn from_json(json: &str) -> Option<Saved> {
-        let further = serde_json::from_str(json).unwrap_or_default();
-        Some(Saved { latest: serde_json::from_str(json).ok()?, further })
+        serde_json::from_str(json).ok()
     }
 
     /// Writes one object.
     pub fn to_json(&self) -> String {
-        let mut latest = serde_json::to_string(&self.latest).unwrap_or_default();
-        let further = serde_json::to_string(&self.further).unwrap_or_default();
-        latest.pop();
-        latest + &further.replacen('{', ",", 1)
+        serde_json::to_string(self).unwrap_or_default()
+    }
+
+    /// The results in the version that the reader had last.
+    pub fn latest(&self) -> &Results {
+        &self.latest
+    }
+
+    /// Takes the results that a version of an own lesson has under another id, unless it has them.
+    pub fn adopt(&mut self, id: &str, other: &Results, lesson: &Lesson) {
+        let answers = Vec::from_iter(other.records.iter().filter(|record| record.is_answered()));
+        let json = serde_json::to_string(&(answers, other.finished)).unwrap_or_default();
+        let hash = format!("{:x}", xxh64(json.as_bytes(), 0));
+        if self.adopted.insert(id.to_string(), hash.clone()) != Some(hash) {
+            self.others.insert(0, other.clone().identified(lesson));
+            self.revisions = Revisions::default();
+        }
     }
 
     /// Returns true if [`Saved::replay`] must come before [`Saved::results`].
     pub fn needs_replay(&self, lesson: &Lesson) -> bool {
-        let has_results = self.latest.answered() > 0 || !self.further.others.is_empty();
-        let is_judged =
-            self.latest.is_of(lesson) && self.further.revisions == Revisions::of([lesson]);
-        has_results && !is_judged
+        !self.is_judged(lesson) && self.versions().any(|results| results.answered() > 0)
     }
 
-    /// The results in this version of a lesson. An open task takes the result of the latest version.
+    /// The results in this version of a lesson. An open task takes its result in another version.
     pub fn results(&self, lesson: &Lesson) -> Results {
-        let mut results = self.latest.clone().carried_over(lesson);
-        if let Some(own) = self.further.others.iter().find(|other| other.is_of(lesson)) {
-            for (record, own) in results.records.iter_mut().zip(&own.records) {
-                if own.answer.is_some() || own.solution.is_some() {
-                    record.clone_from(own);
-                }
+        if self.is_judged(lesson) {
+            return self.latest.clone();
+        }
+        let is_certain = |it: &&Results| it.has_keys() || it.is_of(lesson);
+        let by_title = Some(&self.latest).filter(|it| !is_certain(it));
+        let mut results = Results::new(lesson);
+        for version in self.versions().filter(is_certain).chain(by_title) {
+            let Results { name, finished, records, .. } = version.clone().carried_over(lesson);
+            results.records.iter_mut().zip(&records).for_each(|(it, other)| it.merge(other));
+            results.finished |= finished;
+            if results.name.is_empty() {
+                results.name = name;
             }
         }
         results
@@ -71,49 +88,80 @@ impl Saved {
 
     /// The steps that a replay has opened again, and that still have no result.
     pub fn reopened(&self) -> &[usize] {
-        &self.further.reopened
+        &self.reopened
     }
 
-    /// Takes results that this program has judged.
-    pub fn set(&mut self, lesson: &Lesson, results: Results) {
-        let Further { revisions, reopened, others } = &mut self.further;
-        let before = std::mem::replace(&mut self.latest, results);
-        if before.fingerprint != self.latest.fingerprint {
-            reopened.clear();
-            others.insert(0, before);
-            others.retain(|it| it.fingerprint != self.latest.fingerprint && it.answered() > 0);
-            others.truncate(OTHERS_MAX);
+    /// Takes what a reader has done between two states of their results. All else stays as it is
+    /// saved, perhaps by another tab.
+    pub fn update(&mut self, lesson: &Lesson, before: &Results, after: &Results) {
+        let mut results = self.results(lesson);
+        let changes = before.records.iter().zip(&after.records);
+        for (record, (old, new)) in results.records.iter_mut().zip(changes) {
+            // A later solution of a code task replaces an earlier one.
+            if new.solution != old.solution && lesson.steps[record.step].has_code_task() {
+                record.solution = None;
+            }
+            if new != old {
+                record.merge(new);
+            }
         }
-        reopened.retain(|step| self.latest.answer_in(*step).is_none());
-        *revisions = Revisions::of([lesson]);
+        results.finished |= after.finished;
+        if after.name != before.name {
+            results.name.clone_from(&after.name);
+        }
+
+        let needs_replay = self.needs_replay(lesson);
+        self.set(lesson, results);
+        if needs_replay {
+            self.revisions = Revisions::default();
+        }
     }
 
     /// Carries the results over to a lesson, and judges them again, in turns. Its engines must be loaded.
     pub async fn replay(&mut self, lesson: &Lesson) {
-        let (before, mut results) = (self.latest.clone(), self.results(lesson));
+        let mut results = self.results(lesson);
+        let last = self.versions().find(|it| it.answered() > 0).cloned().unwrap_or_default();
+        let (carried, left) = last.clone().carry(lesson);
         let mut reopened = Vec::new();
-        for record in &mut results.records {
-            let had_result = record.is_answered() || was_answered(record, &before, lesson);
+        for (record, carried) in results.records.iter_mut().zip(&carried.records) {
+            let had_result = record.is_answered() || replaces(carried, &left, &last, lesson);
             record.replay(&lesson.steps[record.step]).await;
             if had_result && !record.is_answered() {
                 reopened.push(record.step);
             }
         }
         self.set(lesson, results);
-        let is_reopened = |it: &usize| reopened.contains(it) || self.further.reopened.contains(it);
-        self.further.reopened = lesson.tasks().filter(is_reopened).collect();
+        let is_reopened = |it: &usize| reopened.contains(it) || self.reopened.contains(it);
+        self.reopened = lesson.tasks().filter(is_reopened).collect();
+    }
+
+    fn versions(&self) -> impl Iterator<Item = &Results> {
+        [&self.latest].into_iter().chain(&self.others)
+    }
+
+    fn is_judged(&self, lesson: &Lesson) -> bool {
+        self.latest.is_of(lesson) && self.revisions == Revisions::of([lesson])
+    }
+
+    /// Takes results that this program has judged.
+    fn set(&mut self, lesson: &Lesson, results: Results) {
+        let before = std::mem::replace(&mut self.latest, results.identified(lesson));
+        if before.fingerprint != self.latest.fingerprint {
+            self.reopened.clear();
+            self.others.insert(0, before.identified(lesson));
+        }
+        self.others.retain(|it| it.fingerprint != self.latest.fingerprint && it.answered() > 0);
+        self.reopened.retain(|step| self.latest.answer_in(*step).is_none());
+        self.revisions = Revisions::of([lesson]);
     }
 }
 
-/// Returns true if a task was answered in another version, or takes the place of one that was.
-fn was_answered(task: &Record, before: &Results, lesson: &Lesson) -> bool {
-    if before.is_of(lesson) {
-        return false;
-    }
+/// Returns true if a task takes the place of one whose result was `left` behind in the last version.
+fn replaces(task: &Record, left: &[Record], last: &Results, lesson: &Lesson) -> bool {
     let is_gone = |old: &Record| lesson.tasks().all(|step| lesson.steps[step].title != old.title);
-    match before.records.iter().find(|old| old.title == task.title) {
-        Some(old) => old.is_answered(),
-        None => before.records.iter().any(|old| old.is_answered() && is_gone(old)),
+    match last.records.iter().any(|old| old.title == task.title) {
+        true => left.iter().any(|old| old.title == task.title),
+        false => left.iter().any(is_gone),
     }
 }
 

@@ -24,6 +24,7 @@ use xxhash_rust::xxh64::xxh64;
 
 use super::attempt::Attempt;
 use super::results::{Record, Results};
+use super::version::Version;
 use super::{Answers, FullLesson, Lesson, Prediction, Task};
 
 /// The limit of SCORM 1.2, in characters.
@@ -152,12 +153,16 @@ impl State {
 
         let mut state = State { name, ..State::new(lessons) };
         let mut open: Vec<&mut LessonState> = state.lessons.iter_mut().collect();
-        // The same lesson, else one with a new title, else one with new tasks.
-        for compared in [0..2, 0..1, 1..2] {
+        // The same lesson, else one with a new title, a corrected one, or one with new tasks.
+        let signs: [fn(&LessonState, [Key; 2]) -> bool; 4] = [
+            |lesson, keys| lesson.keys() == keys,
+            |lesson, [fingerprint, _]| lesson.keys()[0] == fingerprint,
+            |lesson, [fingerprint, _]| lesson.shared(fingerprint).is_some(),
+            |lesson, [_, title]| lesson.keys()[1] == title,
+        ];
+        for is_it in signs {
             open.retain_mut(|lesson| {
-                let keys = lesson.keys();
-                let is_it = |it: &SavedLesson| it.keys[compared.clone()] == keys[compared.clone()];
-                let found = saved.iter().position(is_it);
+                let found = saved.iter().position(|it| is_it(lesson, it.keys));
                 found.map(|place| lesson.restore(saved.remove(place))).is_none()
             });
         }
@@ -216,6 +221,11 @@ impl LessonState {
         [key(&self.results.fingerprint), key(&self.results.title)]
     }
 
+    /// The version of an own lesson whose fingerprint has a key.
+    fn shared(&self, fingerprint: Key) -> Option<&Version> {
+        self.lesson.shared.iter().rfind(|version| key(&version.fingerprint) == fingerprint)
+    }
+
     fn restore(&mut self, saved: SavedLesson) {
         let known = vocabulary(&self.lesson);
         let is_same =
@@ -237,7 +247,13 @@ impl LessonState {
                 }
             }
         } else {
-            let old = Results { records: records.collect(), ..Results::default() };
+            let mut old = Results { records: records.collect(), ..Results::default() };
+            let version =
+                self.shared(saved.keys[0]).filter(|it| it.tasks.len() == old.records.len());
+            if let Some(Version { fingerprint, tasks }) = version {
+                old.fingerprint.clone_from(fingerprint);
+                old.records.iter_mut().zip(tasks).for_each(|(it, task)| it.step = task.step);
+            }
             self.results = old.carried_over(&self.lesson);
             self.is_carried = true;
         }

@@ -7,6 +7,7 @@ use std::path::Path;
 
 use interleave::lesson::export::{self, Source};
 use interleave::lesson::judge::Condition;
+use interleave::lesson::sharing::StudentCopy;
 use interleave::lesson::{self, Answers, Task, grade, hand_in, library, link, own};
 use interleave::scenario::parse;
 use serde_json::Value;
@@ -76,7 +77,7 @@ fn opens(id: &str, text: &str, file: &str) -> Result<(), String> {
     }
     let linked = interleave(["link", file]);
     match link::decode(&String::from_utf8_lossy(&linked.stdout)) {
-        Some(Ok(carried)) if carried == text => Ok(()),
+        Some(Ok(carried)) if carried == StudentCopy::of(text).text => Ok(()),
         _ => Err(format!("`link` says {}", String::from_utf8_lossy(&linked.stderr))),
     }
 }

@@ -257,10 +257,7 @@ impl Course {
                 Err(why) => return problems.push(Problem::error(item.line, why)),
             },
             Kind::Own => {
-                let read::Reading { mut lesson, refusal } = own::reading(&item.text);
-                // From the titles and not from the text, so that progress survives a correction.
-                let titles = format!("{}\n{}", self.title, lesson.title);
-                lesson.lesson.id = format!("course.{:016x}", xxh64(titles.as_bytes(), 0));
+                let read::Reading { lesson, refusal } = own::reading_in(&self.title, &item.text);
                 problems.extend(refusal.map(in_file));
                 self.advice.extend(lesson.advice.iter().cloned().map(in_file));
                 lesson
@@ -269,6 +266,11 @@ impl Course {
         if let Some(first) = self.lessons.iter().position(|known| known.id == lesson.id) {
             let (title, line) = (quote(&lesson.title), self.items[first].1.start);
             let message = match item.kind {
+                Kind::Own if lesson.has_id => {
+                    format!(
+                        "the lesson at line {line} has the same `id`; remove one of the two ids"
+                    )
+                }
                 Kind::Own => format!("an earlier lesson has the title {title} too"),
                 _ => format!("this lesson is already at line {line}"),
             };

@@ -24,7 +24,7 @@ use self::version::{Graded, Version};
 use super::editions::Kept;
 use super::hand_in::{self, Found, HandIn};
 use super::inbox::Delivery;
-use super::results::Results;
+use super::results::{Record, Results};
 use super::{FullLesson, Step};
 use interleave_scenario::link::is_link;
 
@@ -243,6 +243,8 @@ impl Gradebook {
         let part = &mut self.parts[row.coverage.len()];
         let within = if is_course { format!("in “{}”, ", part.title()) } else { String::new() };
         let Some(results) = part.results_in(hand_in) else { return Some(Coverage::Missing) };
+        let (carried, left) = part.carried(results).unzip();
+        let results = carried.as_ref().unwrap_or(results);
         let version = match part.version_of(results) {
             Ok(version) => version,
             Err(why) => {
@@ -260,6 +262,7 @@ impl Gradebook {
         if let Some(edition) = part.edition(version).filter(|_| version > 0) {
             remarks.insert(0, format!("the student had the tasks of edition {edition}"));
         }
+        row.remarks.extend(left.iter().flatten().map(|it| within.clone() + &changed_task(it)));
         // The empty cells of a course say enough about a lesson that was not begun.
         if !is_course || results.answered() > 0 {
             row.remarks.extend(remarks.iter().map(|remark| format!("{within}{remark}")));
@@ -307,6 +310,16 @@ impl Gradebook {
         self.senders.add(&row);
         self.rows.push(row);
     }
+}
+
+/// The remark on a result whose task the lecturer's version no longer has.
+fn changed_task(record: &Record) -> String {
+    let task = match record.title.is_empty() {
+        true => format!("the task of the student’s step {}", record.step.saturating_add(1)),
+        false => format!("“{}”", record.title),
+    };
+    let claim = if record.right { "claims" } else { "does not claim" };
+    format!("{task} has changed since, and is not graded (the link {claim} the point)")
 }
 
 /// The tasks of the versions that are shown.

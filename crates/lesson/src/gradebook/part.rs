@@ -1,16 +1,17 @@
 //! A lesson of the table, in all the versions that its students saw.
 
+use std::cmp::Reverse;
 use std::mem::discriminant;
 use std::rc::Rc;
 
 use super::row::{Mark, Sheet};
 use super::version::Version;
-use crate::FullLesson;
 use crate::editions::{self, Kept};
 use crate::grade::OTHER_VERSION;
 use crate::hand_in::HandIn;
-use crate::results::Results;
+use crate::results::{Record, Results};
 use crate::revisions::Engine;
+use crate::{FullLesson, own};
 
 /// A lesson that has tasks.
 pub struct Part {
@@ -62,13 +63,35 @@ impl Part {
         self.place_of(results).is_some()
             || results.title == self.title()
             || self.kept(results).is_some()
+            || self.is_own(results)
+    }
+
+    /// Returns true for results in some version of the lecturer's own lesson.
+    fn is_own(&self, results: &Results) -> bool {
+        let lesson = &self.versions[0].lesson;
+        own::is_id(&lesson.id) && results.belongs_to(lesson)
+    }
+
+    /// Returns the results in another version of an own lesson as results in the lecturer's, and those
+    /// whose tasks have changed. `None` if that is not needed, or if no task is known to be the same.
+    pub fn carried(&self, results: &Results) -> Option<(Results, Vec<Record>)> {
+        let lesson = &self.versions[0].lesson;
+        if self.place_of(results).is_some() || self.kept(results).is_some() {
+            return None;
+        }
+        let theirs = results.clone().identified(lesson);
+        let is_known = theirs.has_keys() || theirs.records.is_empty() && self.is_own(results);
+        let (carried, left) = is_known.then(|| theirs.carry(lesson))?;
+        (carried.answered() > 0 || self.is_own(results)).then_some((carried, left))
     }
 
     /// Returns the results of a link that fit this lesson best.
     pub fn results_in<'a>(&self, hand_in: &'a HandIn) -> Option<&'a Results> {
         let known = hand_in.lessons.iter().filter(|results| self.knows(results));
         known.min_by_key(|it| {
-            (self.place_of(it) != Some(0), self.kept(it).is_none(), it.title != self.title())
+            let (is_given, is_kept) = (self.place_of(it) == Some(0), self.kept(it).is_some());
+            let has_id = !it.id.is_empty() && it.id == self.versions[0].lesson.id;
+            Reverse((has_id, is_given, is_kept, it.title == self.title()))
         })
     }
 

@@ -69,7 +69,8 @@ fn is_other_name(signature: &str, identity: &str) -> bool {
     let (signature, identity) = (signature.to_lowercase(), identity.to_lowercase());
     let mail = mail_in(&identity).unwrap_or_default();
     let account = words(mail.split('@').next().unwrap_or_default());
-    let (signed, without_mail) = (words(&signature), identity.replace(mail, "").replace("_late_", "_"));
+    let (signed, without_mail) =
+        (words(&signature), identity.replace(mail, "").replace("_late_", "_"));
     let name = words(&without_mail);
 
     // An id such as `s1234567` or `al7` has no name to compare.

@@ -14,6 +14,9 @@ use interleave_scenario::parse::protocols_in;
 /// The keys that make an exercise a code task.
 pub const PLAN_KEYS: [&str; 3] = ["fault kinds", "runs", "first seed"];
 
+/// The words after `js` for a solution that students get.
+pub const SHOWN_SOLUTION: &str = "solution shown";
+
 /// Takes a line of a code task's plan.
 pub fn set(plan: &mut Plan, entry: &Entry) -> Result<(), String> {
     let words = entry.words();
@@ -80,8 +83,8 @@ impl CodeBlocks {
     pub fn add(&mut self, role: &str, code: String, line: usize) -> Result<(), String> {
         let block = match &*role.to_ascii_lowercase() {
             "start" => &mut self.start,
-            "solution" => &mut self.solution,
-            _ => return Err(unknown(role, &["start", "solution"])),
+            "solution" | SHOWN_SOLUTION => &mut self.solution,
+            _ => return Err(unknown(role, &["start", "solution", SHOWN_SOLUTION])),
         };
         if code.len() > MAX_TEXT {
             return Err(format!("a scenario with its code has at most {} KiB", MAX_TEXT >> 10));

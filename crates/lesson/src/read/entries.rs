@@ -6,7 +6,8 @@ use interleave_scenario::lex::{is_hidden, is_zero_width, lex};
 use interleave_scenario::limits::MAX_DIAGNOSTICS;
 
 /// The keys of which every line counts. Of another key, only the last line does.
-const REPEATED: [&str; 16] = [
+const REPEATED: [&str; 17] = [
+    "shared",
     "beat",
     "show",
     "hide",

@@ -18,7 +18,9 @@ mod code;
 mod entries;
 mod fence;
 mod front;
+mod identity;
 mod markup;
+mod private;
 mod problem;
 mod scenario;
 mod steps;
@@ -31,6 +33,8 @@ pub(crate) use self::fence::{Fence, Kind as BlockKind, split_info};
 use self::front::{Front, list};
 #[doc(hidden)]
 pub use self::front::{is_rule, scalar};
+pub(crate) use self::identity::{IN_COURSE, OWN, with_identity};
+pub(crate) use self::private::{prose_without_comments, without_private_parts};
 pub use self::scenario::needs_library;
 use self::tidy::is_margin;
 pub(crate) use self::tidy::printable;
@@ -70,8 +74,15 @@ const KEYS: &[&str] = &[
     "author",
     "lang",
     "next",
+    ID,
+    SHARED,
 ];
 const NEEDED: usize = 5;
+
+/// The key that names an own lesson through its corrections.
+const ID: &str = "id";
+/// The key of a version that was shared.
+const SHARED: &str = "shared";
 
 /// Returns true if a text is meant as a lesson, even one with errors. Other Markdown is not.
 pub fn is_lesson(text: &str) -> bool {
@@ -123,18 +134,7 @@ pub struct Reading {
 impl Reading {
     /// Reads a file to its end, whatever errors it has.
     pub fn of(id: &str, text: &str) -> Reading {
-        let mut lesson = FullLesson::new(Lesson {
-            id: id.to_string(),
-            title: String::new(),
-            question: String::new(),
-            topic: String::new(),
-            about: String::new(),
-            minutes: 0,
-            description: String::new(),
-            search: Vec::new(),
-            next: None,
-            steps: Vec::new(),
-        });
+        let mut lesson = FullLesson::new(Lesson { id: id.to_string(), ..Lesson::default() });
         let mut problems = Vec::new();
         let remarks = fill(&mut lesson, text, &mut problems).unwrap_or_default();
         let errors = problems.iter().filter(|problem| problem.is_error);
@@ -195,6 +195,8 @@ fn set(full: &mut FullLesson, entry: &Entry) -> Result<(), String> {
     match entry.key {
         "title" => lesson.title = value,
         "question" => lesson.question = value,
+        ID => (lesson.id, lesson.has_id) = (identity::read_id(&entry.words())?, true),
+        SHARED => lesson.shared.push(entry.words().parse()?),
         "topic" => lesson.topic = value,
         "description" => lesson.description = value,
         "search" => lesson.search = list(&value),

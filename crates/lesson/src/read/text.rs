@@ -11,14 +11,16 @@ use interleave_scenario::staging::SEE;
 /// What begins a comment. Of one without an end, nothing else is left.
 pub const COMMENT: &str = "<!--";
 
+/// The extensions of CommonMark that lessons have.
+pub const OPTIONS: Options = Options::ENABLE_TABLES.union(Options::ENABLE_STRIKETHROUGH);
+
 /// An event, and where the source has it.
 pub type Piece<'a> = (Event<'a>, Range<usize>);
 
 /// Parses CommonMark with tables and struck text. Comments are left out, and each block of HTML is one
 /// event between its start and its end.
 pub fn parse(source: &str) -> Vec<Piece<'_>> {
-    let options = Options::ENABLE_TABLES | Options::ENABLE_STRIKETHROUGH;
-    let mut events = Parser::new_ext(source, options).into_offset_iter();
+    let mut events = Parser::new_ext(source, OPTIONS).into_offset_iter();
     let mut pieces = Vec::new();
     while let Some((event, range)) = events.next() {
         match event {
