@@ -14,10 +14,6 @@ use crate::lesson::library::{self, CHAPTERS, Chapter};
 pub const PATH: &str = "course/";
 const ROOT: &str = "../";
 
-/// Tells `course.js` where the reader was last.
-const REMEMBER: &str =
-    "try { localStorage['interleave.course.last'] = document.currentScript.dataset.id } catch {}";
-
 /// Returns the page.
 pub fn page(lessons: &[FullLesson]) -> Page {
     let thumbnails = thumbnails(lessons).collect();
@@ -123,7 +119,6 @@ pub fn place(lesson: &FullLesson) -> Markup {
                     a href={ (home) "#/write/" (lesson.id) } { "Edit a copy" }
                 }
             }
-            script data-id=(lesson.id) { (PreEscaped(REMEMBER)) }
         }
     }
 }

@@ -22,6 +22,7 @@
 //! - While a run plays, the stage follows every change, and the rest renders at most every 150 ms.
 //! - The address holds the run, and the browser's history entry holds its other branches. So a
 //!   reload or Back loses nothing.
+//! - All else that the page saves goes through `hooks::storage` to the keeper in `player/storage`.
 //! - A course is one document, because a file or a SCORM package has no second page. Its contents
 //!   and its lessons take turns around one store.
 //! - The first visit loads only the stage, the first protocol and the texts of the free plays.
@@ -45,7 +46,7 @@
 //! - The actions on a node, link or message: `player/choices`. `player/menu.rs` selects those that
 //!   a tap shows, and `components/menu.rs` renders them.
 //! - The code editor: `code`, whose folder `editor` has the CodeMirror script that
-//!   `xtask/bundles.mjs` bundles. Drafts and the console are in `player/code`.
+//!   `xtask/bundles.mjs` bundles. The console is in `player/code`.
 //! - A jump to an event: a `Jump` in `player/analysis.rs`.
 //! - A tab beside the stage: a folder for its component, a `Tab` in `player/panes.rs`, its place in
 //!   `app/panels.rs`, and its name for addresses in `player/query.rs`.
@@ -155,6 +156,9 @@ pub fn main() {
     }
     yew::set_custom_panic_hook(Box::new(|info| crash_screen::show(&info.to_string())));
     crash_screen::watch();
+    if browser::reloaded() {
+        hooks::history::recover();
+    }
     spawn_local(async {
         let has_lesson = author::is_wanted() || browser::element("lesson").is_some();
         let pane = has_lesson.then(lesson::loading::load);

@@ -100,6 +100,7 @@ mod regions;
 mod regressions;
 mod resilience;
 mod saga;
+mod saved_work;
 mod scenario;
 mod scenario_cli;
 mod scorm;

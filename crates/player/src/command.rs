@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::analysis::{self, Jump};
+use super::lab::Played;
 use super::module::ModuleFile;
 use super::panes::{Context, Dialog, MenuStyle, Tab};
 use super::passage::Passage;
@@ -145,6 +146,8 @@ pub enum Command {
     Repair(OpenError),
     /// Show a moment of a lesson.
     Present(Presentation),
+    /// Continue the step that is shown with what the reader has played in it before.
+    Resume(Rc<Played>),
     /// Show what the step of a lesson has withheld until its task is answered.
     Reveal,
     /// Press buttons of a lesson, one after the other.

@@ -58,3 +58,5 @@ pub mod typing;
 pub mod menu;
 
 pub mod lab;
+
+pub mod storage;

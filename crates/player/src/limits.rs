@@ -23,6 +23,3 @@ pub const EVENTS_AT_ONCE: u64 = 64;
 
 /// The memory that the page may have in use while it checks a history.
 pub const HISTORY_MEMORY: usize = memory::BUDGET * 3 / 2;
-
-/// How many drafts of lessons the browser keeps, and how many of courses.
-pub const DRAFTS_MAX: usize = 20;

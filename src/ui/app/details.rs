@@ -3,11 +3,9 @@
 use yew::prelude::*;
 
 use crate::player::query::Query;
+use crate::player::storage::Setting;
 use crate::ui::hooks::{browser, storage};
 use crate::ui::state::store::{Command, use_store};
-
-/// The key of the reader's choice in the browser's storage.
-const KEY: &str = "interleave-details";
 
 /// The choice applies to the whole laboratory, and not to a figure in another page.
 fn is_remembered(query: &Query) -> bool {
@@ -16,7 +14,8 @@ fn is_remembered(query: &Query) -> bool {
 
 /// Returns true if the reader has left *Details* open.
 pub fn were_open(query: &Query) -> bool {
-    is_remembered(query) && storage::read(KEY).as_deref() == Some("1")
+    is_remembered(query)
+        && storage::read(|keeper| keeper.setting(Setting::Details)).as_deref() == Some("1")
 }
 
 /// Properties of [`DetailsButton`].
@@ -32,7 +31,7 @@ pub fn DetailsButton(&DetailsButtonProps { open }: &DetailsButtonProps) -> Html 
     let store = use_store();
     let onclick = move |_| {
         if is_remembered(&store.query()) {
-            storage::write(KEY, if open { "0" } else { "1" });
+            storage::write(|keeper| keeper.set(Setting::Details, if open { "0" } else { "1" }));
         }
         store.send(Command::Details(!open));
     };

@@ -51,7 +51,7 @@ pub fn Side(props: &SideProps) -> Html {
                 // Behind another tab, the editor keeps its history, and its trial goes on.
                 if tabs.contains(&Tab::Code) {
                     <div class="code-tab" hidden={current != Tab::Code}>
-                        <Code view={view.clone()} shell={shell.clone()} mode={Mode::Free} />
+                        <Code view={view.clone()} shell={shell.clone()} mode={Mode::Free(String::new())} />
                     </div>
                 }
                 if current == Tab::Rules {

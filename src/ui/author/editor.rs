@@ -6,8 +6,8 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 
-use super::course::{Form, Handout};
-use super::drafts::{self, Draft};
+use super::course::{Form, Handout, Removed};
+use super::draft::{self, Change};
 use super::files::{self, Files};
 use super::preview::{Preview, watch_files};
 use super::review::{Review, use_review};
@@ -15,31 +15,32 @@ use super::share::Share;
 use super::text_area::TextArea;
 use super::{mount, set_title, site_lessons};
 use crate::lesson::course::Texts;
-use crate::lesson::course::outline::{Item, Kind, Outline};
 use crate::lesson::export::Source;
-use crate::lesson::read::{is_lesson, normalized};
+use crate::player::storage::{Document, Kind};
 use crate::scenario::diagnostic::quote;
 use crate::ui::components::button::IconButton;
+use crate::ui::hooks::storage;
 use crate::ui::paste;
-
-const NOT_STORED: &str = "This browser does not store the draft. Save its Markdown under Share.";
 
 /// Opens the editor with a copy of the site's lesson `id`. If that is empty, it opens the latest
 /// course or lesson.
 pub async fn start(id: &str, is_course: bool) {
     let (mut original, mut notice) = (None, None);
-    let mut draft = Draft::of_tab();
-    if let Some(draft) = &draft {
-        draft.save();
-    } else if !id.is_empty() {
+    let mut draft = draft::of_tab();
+    if draft.is_none() && !id.is_empty() {
         original = copy_of(id).await;
-        draft = original.as_ref().map(|original| Draft::new(&original.markdown));
+        draft = original.as_ref().map(|it| Document::copied(&it.markdown, storage::now()));
         notice = draft.is_none().then(|| format!("Could not load the lesson {}.", quote(id)));
     }
-    let draft = draft.or_else(|| drafts::all().into_iter().find(|it| it.is_course == is_course));
+    let kind = if is_course { Kind::Course } else { Kind::Lesson };
+    let draft =
+        draft.or_else(|| storage::read(|keeper| keeper.documents(&kind)).into_iter().next());
 
     paste::watch(None);
-    let draft = draft.unwrap_or_else(|| Draft::blank(is_course));
+    let draft = draft.unwrap_or_else(|| Document::blank(is_course, storage::now()));
+    if id.is_empty() {
+        draft::show_in_tab(&draft);
+    }
     mount::<Editor>(EditorProps { draft, original, notice });
 }
 
@@ -76,7 +77,7 @@ impl Pane {
 
 #[derive(Properties, PartialEq)]
 struct EditorProps {
-    draft: Draft,
+    draft: Document,
     /// The lesson of the site that the draft is a copy of.
     original: Option<Source>,
     notice: Option<String>,
@@ -87,7 +88,7 @@ fn Editor(props: &EditorProps) -> Html {
     let draft = use_state(|| props.draft.clone());
     let notice = use_state(|| props.notice.clone());
     let readable = use_state(AttrValue::default);
-    let (text, is_course) = (AttrValue::from(draft.text.clone()), draft.is_course);
+    let (text, is_course) = (AttrValue::from(draft.text.clone()), draft.is_course());
     let review = use_review(text.clone(), is_course, {
         let readable = readable.setter();
         Callback::from(move |text| readable.set(text))
@@ -110,33 +111,42 @@ fn Editor(props: &EditorProps) -> Html {
         move |_| chosen.set((Some(pane), has_form))
     };
 
-    let change = use_callback((draft.setter(), notice.setter()), |new: Draft, (draft, notice)| {
-        notice.set((!new.save()).then(|| NOT_STORED.to_string()));
-        draft.set(new);
-    });
-    // Takes a file. A lesson joins the course that is given.
-    let take = |course: Option<Draft>| {
+    // Events may come faster than renderings, so the handlers share the latest draft.
+    let latest = use_mut_ref(|| props.draft.clone());
+    // The time at which another draft has last taken the place of the present one.
+    let opened = use_state(|| 0);
+    let removed = use_memo(*opened, |_| Removed::default());
+    let change = {
+        let (latest, draft, notice, opened) =
+            (latest.clone(), draft.setter(), notice.setter(), opened.setter());
+        use_callback((), move |change: Change, ()| {
+            let old = latest.borrow().clone();
+            let (new, is_other) = change.apply(&old);
+            if is_other {
+                opened.set(storage::now());
+            }
+            latest.replace(new.clone());
+            notice.set(None);
+            draft.set(new);
+        })
+    };
+    // Takes a file. A lesson may join the course that is being edited.
+    let take = |joins: bool| {
         let (change, notice) = (change.clone(), notice.setter());
         Callback::from(move |file: File| {
-            let (change, notice, course) = (change.clone(), notice.clone(), course.clone());
+            let (change, notice) = (change.clone(), notice.clone());
             spawn_local(async move {
-                match files::read(&file).await.and_then(|text| draft_with(&text, course)) {
-                    Ok(draft) => change.emit(draft),
+                match files::read(&file).await.and_then(|text| Change::of_file(text, joins)) {
+                    Ok(new) => change.emit(new),
                     Err(why) => notice.set(Some(format!("{}: {why}.", file.name()))),
                 }
             });
         })
     };
-    let ondrop = use_memo(is_course.then(|| (*draft).clone()), |course| take(course.clone()));
+    let ondrop = use_memo(is_course, |is_course| take(*is_course));
     use_effect_with((*ondrop).clone(), |ondrop| {
         let listeners = watch_files(ondrop.clone());
         move || drop(listeners)
-    });
-    let present = (*draft).clone();
-    let oninput = change.reform(move |text: String| match files::unpack(&text) {
-        // A link in place of the whole text opens what it carries.
-        Some(Ok(markdown)) => Draft::new(&markdown),
-        _ => present.with(text),
     });
 
     let original = props.original.as_ref().filter(|original| original.markdown == draft.text);
@@ -146,7 +156,8 @@ fn Editor(props: &EditorProps) -> Html {
             <header>
                 <a class="brand needs-site" href="./">{"Interleave"}</a>
                 <h1>{heading}</h1>
-                <Files draft={(*draft).clone()} onopen={change.clone()} onfile={take(None)} />
+                <Files key={*opened} draft={(*draft).clone()} onopen={change.reform(Change::Open)}
+                    onfile={take(false)} />
                 <nav aria-label="View">
                     for &shown in panes {
                         <button type="button" aria-pressed={(pane == shown).to_string()}
@@ -159,17 +170,19 @@ fn Editor(props: &EditorProps) -> Html {
             </header>
             <main>
                 if has_form {
-                    <Form text={text.clone()} review={review.clone()} {texts} {oninput} {oncursor}
-                        onfile={(*ondrop).clone()} />
+                    <Form text={text.clone()} review={review.clone()} {texts} {oncursor}
+                        oninput={change.reform(Change::Arrange)} removed={(*removed).clone()} onfile={(*ondrop).clone()} />
                 } else {
-                    <TextArea text={text.clone()} review={review.clone()} {oninput} {oncursor} />
+                    <TextArea text={text.clone()} review={review.clone()} {oncursor}
+                        oninput={change.reform(|(text, is_all)| Change::Type(text, is_all))} />
                 }
                 <Preview key={is_course.to_string()} text={(*readable).clone()} {step} onfile={(*ondrop).clone()} />
                 if pane == Pane::Handout {
-                    <Handout text={text.clone()} review={review.clone()} />
+                    <Handout draft={(*draft).clone()} review={review.clone()}
+                        onoffer={change.reform(|()| Change::Share(Document::offered))} />
                 }
                 if pane == Pane::Share {
-                    <Share {text} title={draft.title()} {review} {is_course}
+                    <Share draft={(*draft).clone()} {review} onshare={change.reform(Change::Share)}
                         id={original.and_then(|original| original.id.clone())} />
                 }
             </main>
@@ -182,18 +195,6 @@ fn Editor(props: &EditorProps) -> Html {
             }
         </div>
     }
-}
-
-/// Returns the draft for the text of a file: a new one, or the `course` with one more lesson.
-fn draft_with(text: &str, course: Option<Draft>) -> Result<Draft, String> {
-    let new = Draft::new(text);
-    let Some(course) = course.filter(|_| !new.is_course) else { return Ok(new) };
-    if !is_lesson(text) {
-        return Err("this is neither a lesson nor a course".to_string());
-    }
-    let mut outline = Outline::read(&course.text, &mut Vec::new());
-    outline.items.push(Item::new(Kind::Own, &normalized(text)));
-    Ok(course.with(outline.write()))
 }
 
 /// Returns the lesson and the step at the cursor, and the callback that takes the cursor's line. While

@@ -5,20 +5,24 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{File, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::drafts::{self, Draft};
 use crate::lesson::read::BYTES_MAX;
 use crate::lesson::{course, link};
+use crate::player::storage::{Document, Keeper, Kind};
 use crate::scenario::encoding;
 use crate::ui::components::button::SmallButton;
+use crate::ui::hooks::storage;
 use crate::ui::state::store::lessons::{COURSE_EDITOR, EDITOR};
+
+/// The value of the last entry in the list of drafts.
+const DELETE: &str = "delete";
 
 /// Properties of [`Files`].
 #[derive(Properties, PartialEq)]
 pub struct FilesProps {
     /// The present draft.
-    pub draft: Draft,
+    pub draft: Document,
     /// Called with the draft that takes its place.
-    pub onopen: Callback<Draft>,
+    pub onopen: Callback<Document>,
     /// Called with a chosen file.
     pub onfile: Callback<File>,
 }
@@ -27,38 +31,66 @@ pub struct FilesProps {
 #[component]
 pub fn Files(props: &FilesProps) -> Html {
     let FilesProps { draft, onopen, onfile } = props;
-    let others = use_memo(draft.begun, |begun| {
-        drafts::all().into_iter().filter(|other| other.begun != *begun).collect::<Vec<_>>()
-    });
+    let others = use_state(|| others_than(draft));
+    let refresh = {
+        let (others, draft) = (others.setter(), draft.clone());
+        Callback::from(move |()| others.set(others_than(&draft)))
+    };
     let ondraft = {
-        let (others, onopen) = (others.clone(), onopen.clone());
-        move |event: Event| {
-            let chosen =
-                take_choice(&event).parse().ok().and_then(|place: usize| others.get(place));
-            chosen.into_iter().for_each(|draft| onopen.emit(draft.clone()));
+        let (others, onopen, refresh) = (others.clone(), onopen.clone(), refresh.clone());
+        move |event: Event| match &*take_choice(&event) {
+            DELETE => storage::make_room(drafts, refresh.clone()),
+            choice => {
+                let chosen = choice.parse().ok().and_then(|place: usize| others.get(place));
+                chosen.into_iter().for_each(|draft| onopen.emit(draft.clone()));
+            }
         }
     };
+    use_effect(move || {
+        let listener = storage::watch(move || refresh.emit(()));
+        move || drop(listener)
+    });
 
-    let is_course = draft.is_course;
+    let is_course = draft.is_course();
     let (format, other, other_name) = match is_course {
         true => ("docs/lesson-format/#course-files", EDITOR, "Write a lesson"),
         false => ("docs/lesson-format/", COURSE_EDITOR, "Make a course"),
     };
     html! {
         <div class="actions">
-            <SmallButton onclick={onopen.reform(move |_| Draft::blank(is_course))}>{"New"}</SmallButton>
+            <SmallButton onclick={onopen.reform(move |_| Document::blank(is_course, storage::now()))}>{"New"}</SmallButton>
             <FileButton id="open-file" label="Open…" {onfile} />
             if !others.is_empty() {
-                <select key={draft.begun} class="small" aria-label="Earlier drafts" onchange={ondraft}>
+                <select class="small" aria-label="Earlier drafts" onchange={ondraft}>
                     <option selected={true} value="">{"Earlier drafts"}</option>
                     for (place, other) in others.iter().enumerate() {
-                        <option value={place.to_string()}>{other.title()}</option>
+                        <option value={place.to_string()}>{label(other, &others)}</option>
                     }
+                    <option value={DELETE}>{"Delete drafts…"}</option>
                 </select>
             }
             <a class="link needs-site" href={format} target="_blank">{"Format"}</a>
             <a class="link" href={other}>{other_name}</a>
         </div>
+    }
+}
+
+/// The drafts of lessons and of courses, the latest first.
+fn drafts(keeper: &Keeper) -> Vec<Document> {
+    let mut all = [Kind::Lesson, Kind::Course].map(|kind| keeper.documents(&kind)).concat();
+    all.sort_by_key(|draft| std::cmp::Reverse(draft.saved_at));
+    all
+}
+
+fn others_than(draft: &Document) -> Vec<Document> {
+    storage::read(drafts).into_iter().filter(|other| !other.is(draft)).collect()
+}
+
+/// The title of a draft, and its age if the list has that title twice.
+pub fn label(draft: &Document, all: &[Document]) -> String {
+    match all.iter().filter(|other| other.title == draft.title).count() {
+        1 => draft.title.clone(),
+        _ => format!("{}, {}", draft.title, storage::age(draft)),
     }
 }
 

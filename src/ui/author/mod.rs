@@ -13,7 +13,7 @@
 //! | `#/grade` | the page that grades hand-ins, in a part of its own |
 
 mod course;
-mod drafts;
+mod draft;
 mod editor;
 mod files;
 mod grading;

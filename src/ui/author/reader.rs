@@ -13,7 +13,7 @@ use crate::lesson::read::{Reading, needs_library};
 use crate::lesson::review::Problem;
 use crate::lesson::{FullLesson, editions, own};
 use crate::scenario::{library, parse_full};
-use crate::ui::hooks::browser;
+use crate::ui::hooks::{browser, history};
 use crate::ui::state::store::loading;
 
 /// The number of seeds from which a new visitor gets one. Few digits are easy to pass on.
@@ -45,7 +45,7 @@ pub async fn start(fragment: &str, show: Show, show_course: ShowCourse) {
 /// Returns a round of practice, and puts its seed into the address.
 fn round(fragment: &str) -> Result<Source, String> {
     let round = Round::at(fragment, (js_sys::Math::random() * SEEDS) as u64)?;
-    browser::replace_entry(&round.address(), &wasm_bindgen::JsValue::NULL);
+    browser::replace_entry(&round.address(), &history::state());
     Ok(Source { markdown: round.markdown(), id: Some(round.lesson_id()) })
 }
 

@@ -15,6 +15,7 @@ use crate::lesson::FullLesson;
 use crate::lesson::course::{self, Course};
 use crate::lesson::read::Reading;
 use crate::lesson::review::Problem;
+use crate::lesson::sharing::StudentCopy;
 use crate::ui::hooks::turns::in_turns;
 use interleave_model::sort::SortShort;
 
@@ -57,8 +58,8 @@ impl Review {
     }
 }
 
-/// Returns the last review, which may be of an earlier text. `onreadable` gets each text
-/// that can be shown, before its steps are played.
+/// Returns the last review, which may be of an earlier text. `onreadable` gets the students' copy
+/// of each text that can be shown, before its steps are played.
 #[hook]
 pub fn use_review(text: AttrValue, is_course: bool, onreadable: Callback<AttrValue>) -> Rc<Review> {
     let last = use_state(Rc::<Review>::default);
@@ -100,7 +101,7 @@ async fn review(
         return None;
     }
     if refusal.is_none() {
-        onreadable.emit(text.clone());
+        onreadable.emit(StudentCopy::of(&text).text.into());
     }
 
     let (lesson, mut problems, mut tests) = (Rc::new(lesson), Vec::new(), Vec::new());
@@ -125,7 +126,7 @@ async fn review_course(
         return None;
     }
     if !is_refused {
-        onreadable.emit(text.clone());
+        onreadable.emit(StudentCopy::of(&text).text.into());
     }
 
     let (course, mut problems, mut tests) = (Rc::new(course), Vec::new(), Vec::new());

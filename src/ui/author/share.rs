@@ -10,13 +10,15 @@ use super::fetch;
 use super::review::Review;
 use crate::lesson::export::{self, Source};
 use crate::lesson::read::BYTES_MAX;
-use crate::lesson::{course, link};
+use crate::lesson::sharing::{self, StudentCopy};
+use crate::lesson::{course, link, own};
 use crate::player::frame::{Frame, LESSON_HEIGHT};
+use crate::player::storage::Document;
 use crate::scenario::link::MAX_LINK;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::files::file_name;
 use crate::ui::components::public_address::use_site;
-use crate::ui::hooks::browser;
+use crate::ui::hooks::{browser, history};
 
 /// The start of a link to a lesson of the site.
 const SITE_LESSON: &str = "#/lesson/";
@@ -31,36 +33,73 @@ enum Format {
 /// Properties of [`Share`].
 #[derive(Properties, PartialEq)]
 pub struct ShareProps {
-    /// The Markdown.
-    pub text: AttrValue,
-    /// Its title.
-    pub title: String,
+    /// The lesson or the course.
+    pub draft: Document,
     /// Its id, if it is an unchanged lesson of the site.
     pub id: Option<String>,
-    /// True if it is a course.
-    pub is_course: bool,
     /// The last review.
     pub review: Rc<Review>,
+    /// Called with the function that notes in the draft how far it is shared.
+    pub onshare: Callback<fn(&Document) -> Document>,
+}
+
+/// The two texts of a lesson or a course that has no errors.
+struct Texts {
+    /// The author's file.
+    file: String,
+    copy: StudentCopy,
+}
+
+impl Texts {
+    /// An unchanged lesson of the site is shared as it is.
+    fn of(draft: &Document, is_ours: bool) -> Texts {
+        if is_ours {
+            let copy = StudentCopy { text: draft.text.clone(), ..StudentCopy::default() };
+            return Texts { file: draft.text.clone(), copy };
+        }
+        let file = draft.identified();
+        Texts { copy: StudentCopy::of(&file), file: sharing::recorded(&file) }
+    }
 }
 
 /// The ways to share a lesson or a course. With errors, only its Markdown can be saved.
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
-    let ShareProps { text, title, id, is_course, review } = props;
+    let ShareProps { draft, id, review, onshare } = props;
+    let (title, what) = (&draft.title, draft.kind.name());
     let status = use_state(String::new);
-    let is_current = review.text == *text;
+    let is_current = *review.text == *draft.text;
     let is_ready = is_current && review.errors() == 0;
-    let what = if *is_course { "course" } else { "lesson" };
+    // Sharing changes the draft but not its text, so the warnings stay.
+    let texts = use_memo((is_ready, draft.text.clone()), |_| {
+        is_ready.then(|| Texts::of(draft, id.is_some()))
+    });
+    let is_own = is_ready && id.is_none();
+    let onoffer = onshare.clone();
+    use_effect_with(is_own, move |&is_own| {
+        if is_own {
+            onoffer.emit(Document::offered);
+        }
+    });
+    let onshare = match is_own {
+        true => onshare.reform(|()| Document::shared as fn(&_) -> _),
+        false => Callback::noop(),
+    };
 
     let save_markdown = {
-        let (name, text) = (file_name(title, "md"), text.clone());
-        move |_| browser::save(&name, &text)
+        let (name, texts, draft) = (file_name(title, "md"), texts.clone(), draft.clone());
+        onshare.reform(move |_| match &*texts {
+            Some(texts) => browser::save(&name, &texts.file),
+            None => browser::save(&name, &draft.file().text),
+        })
     };
     let save = |extension: &str, format: Format| {
         let (name, review, status) = (file_name(title, extension), review.clone(), status.setter());
-        let source = Source { markdown: text.to_string(), id: id.clone() };
-        move |_| {
-            let (name, source, status) = (name.clone(), source.clone(), status.clone());
+        let (texts, id) = (texts.clone(), id.clone());
+        onshare.reform(move |_| {
+            let Some(Texts { copy, .. }) = &*texts else { return };
+            let source = Source { markdown: copy.text.clone(), id: id.clone() };
+            let (name, status) = (name.clone(), status.clone());
             let review = review.clone();
             status.set(format!("Making {name}…"));
             spawn_local(async move {
@@ -70,12 +109,16 @@ pub fn Share(props: &ShareProps) -> Html {
                     Err(why) => format!("Could not make {name}: {why}."),
                 });
             });
-        }
+        })
     };
     html! {
         <section class="write-share" aria-label="Share">
-            if is_ready {
-                <Links fragment={fragment(text, id.as_deref(), *is_course)} title={title.clone()} {what} />
+            if let Some(Texts { copy, .. }) = &*texts {
+                for warning in copy.warnings() {
+                    <p class="share-warning" role="note">{warning}</p>
+                }
+                <Links fragment={fragment(&copy.text, id.as_deref(), draft.is_course())}
+                    title={title.clone()} {what} oncopy={onshare.clone()} />
             } else if is_current {
                 <p class="faults">{"Correct the errors first. Until then, only the Markdown can be saved."}</p>
             } else {
@@ -99,15 +142,15 @@ pub fn Share(props: &ShareProps) -> Html {
                   from a disk, without a network. The SCORM package is for a learning platform, to \
                   which it reports completion and score."}
             </p>
-            if is_ready {
-                <Grade text={text.clone()} />
+            if let Some(Texts { file, .. }) = &*texts {
+                <Grade text={file.clone()} />
             }
             <h2>{"Limits"}</h2>
             <p class="doc">
                 {format!(
-                    "A {what} has at most {} MiB, and its link {} KiB. Readers see no editor and no \
-                     answers, but links and files contain the whole text: a student who looks for \
-                     the answers can find them.",
+                    "A {what} has at most {} MiB, and its link {} KiB. Only the Markdown has your \
+                     comments and the solutions of code tasks. The page needs all other answers to \
+                     judge and explain, so a student who looks for them can find them.",
                     BYTES_MAX >> 20,
                     MAX_LINK / 1024
                 )}
@@ -136,7 +179,9 @@ async fn save_file(
         (Format::Page, Some(course), _) => export::course_page(laboratory, course, source)?.into(),
         (Format::Scorm, Some(course), _) => export::course_scorm(laboratory, course, source)?,
         (Format::Page, _, Some(lesson)) => export::page(laboratory, lesson, source)?.into(),
-        (Format::Scorm, _, Some(lesson)) => export::scorm(laboratory, lesson, source)?,
+        (Format::Scorm, _, Some(_)) => {
+            export::scorm(laboratory, &own::reading(&source.markdown).lesson, source)?
+        }
         (_, None, None) => return Err("the text has errors".to_string()),
     };
     browser::save_bytes(name, &bytes);
@@ -152,12 +197,15 @@ pub(super) struct LinksProps {
     pub title: String,
     /// What it opens: `lesson` or `course`.
     pub what: &'static str,
+    /// Called when the link or the frame is copied.
+    #[prop_or_default]
+    pub oncopy: Callback<()>,
 }
 
 /// The link and the frame of a lesson or a course.
 #[component]
 pub(super) fn Links(props: &LinksProps) -> Html {
-    let LinksProps { fragment, title, what } = props;
+    let LinksProps { fragment, title, what, oncopy } = props;
     let (base, site_field) = use_site();
     let fragment = match fragment {
         Ok(fragment) => fragment,
@@ -169,7 +217,7 @@ pub(super) fn Links(props: &LinksProps) -> Html {
     html! {
         <>
             <h2>{"As a link"}</h2>
-            <Copy id={format!("{what}-link")} label="Copy the link" text={link.clone()} />
+            <Copy id={format!("{what}-link")} label="Copy the link" text={link.clone()} {oncopy} />
             {site_field}
             if !fragment.starts_with(SITE_LESSON) {
                 <p class="doc">
@@ -182,7 +230,7 @@ pub(super) fn Links(props: &LinksProps) -> Html {
                 </p>
             }
             <h2>{"Embed in another page"}</h2>
-            <Copy id={format!("{what}-frame")} label="Copy the embed code" text={frame.html()} />
+            <Copy id={format!("{what}-frame")} label="Copy the embed code" text={frame.html()} {oncopy} />
         </>
     }
 }
@@ -199,9 +247,7 @@ pub(super) struct GradeProps {
 pub(super) fn Grade(props: &GradeProps) -> Html {
     let text = props.text.clone();
     let onclick = move |_| {
-        if let Some(history) = browser::window().and_then(|window| window.history().ok()) {
-            let _ = history.push_state_with_url(&text.as_str().into(), "", Some("#/grade"));
-        }
+        history::push(&browser::with_fragment("#/grade"), &text.as_str().into());
         browser::reload();
     };
     html! {
@@ -224,16 +270,19 @@ pub(super) struct CopyProps {
     pub label: &'static str,
     /// What it copies.
     pub text: String,
+    /// Called when it is copied, also by hand.
+    #[prop_or_default]
+    pub oncopy: Callback<()>,
 }
 
 /// A text with a button that copies it.
 #[component]
 pub(super) fn Copy(props: &CopyProps) -> Html {
-    let CopyProps { id, label, text } = props;
+    let CopyProps { id, label, text, oncopy } = props;
     let (area, status) = (use_node_ref(), use_state(|| ""));
     let onclick = {
         let (area, text, status) = (area.clone(), text.clone(), status.setter());
-        move |_| {
+        oncopy.reform(move |_| {
             let (area, text, status) = (area.clone(), text.clone(), status.clone());
             spawn_local(async move {
                 if browser::copy(&text).await {
@@ -247,12 +296,12 @@ pub(super) fn Copy(props: &CopyProps) -> Html {
                     "The browser does not allow copying here. The text is selected: press Ctrl+C.",
                 );
             });
-        }
+        })
     };
     html! {
         <>
             <textarea id={id.clone()} ref={area} aria-label="The text to copy" readonly={true} rows="2"
-                value={text.clone()} />
+                value={text.clone()} oncopy={oncopy.reform(|_| ())} />
             <div class="actions">
                 <SmallButton primary={true} {onclick}>{*label}</SmallButton>
                 <span class="doc" role="status">{*status}</span>

@@ -1,7 +1,9 @@
 //! The field for the Markdown, with line numbers, and the list of its problems.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
+use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -21,8 +23,8 @@ pub struct TextAreaProps {
     pub text: AttrValue,
     /// The last review.
     pub review: Rc<Review>,
-    /// Called with the changed text.
-    pub oninput: Callback<String>,
+    /// Called with the changed text, and with whether all of the last one was selected.
+    pub oninput: Callback<(String, bool)>,
     /// Called with the line of the cursor.
     pub oncursor: Callback<usize>,
 }
@@ -35,6 +37,15 @@ pub fn TextArea(props: &TextAreaProps) -> Html {
         let here = review.problems.iter().filter(|problem| problem.line == number);
         here.max_by_key(|problem| problem.is_error).map(kind)
     };
+    let was_all_selected = use_memo((), |()| Cell::new(false));
+    let noted = was_all_selected.clone();
+    use_effect_with((), move |()| {
+        let note = move |_: &Event| noted.set(is_all_selected());
+        let listener = field(FIELD).map(|field| EventListener::new(&field, "beforeinput", note));
+        move || drop(listener)
+    });
+    let oninput = oninput
+        .reform(move |event: InputEvent| (browser::event_value(&event), was_all_selected.take()));
     let is_current = review.text == *text;
     html! {
         <section class="write-text" aria-label="Text">
@@ -50,7 +61,7 @@ pub fn TextArea(props: &TextAreaProps) -> Html {
                         aria-describedby="lesson-verdict" spellcheck="false" autocapitalize="off"
                         onclick={oncursor.reform(|_| cursor_line(FIELD))}
                         onkeyup={oncursor.reform(|_| cursor_line(FIELD))}
-                        oninput={oninput.reform(|event: InputEvent| browser::event_value(&event))} />
+                        {oninput} />
                 </div>
             </div>
             <div class="write-problems" data-current={is_current.to_string()}>
@@ -76,6 +87,13 @@ fn kind(problem: &Problem) -> &'static str {
 
 fn field(id: &str) -> Option<HtmlTextAreaElement> {
     browser::element(id)?.dyn_into().ok()
+}
+
+fn is_all_selected() -> bool {
+    field(FIELD).is_some_and(|field| {
+        (field.selection_start(), field.selection_end())
+            == (Ok(Some(0)), Ok(Some(field.text_length())))
+    })
 }
 
 /// The line of the cursor in a field, from 1.

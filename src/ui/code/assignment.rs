@@ -5,26 +5,41 @@ use std::rc::Rc;
 
 use yew::Callback;
 
+use crate::lesson::FullLesson;
 use crate::lesson::code::CodeTask;
+use crate::player::storage::Place;
 
 /// What the reader may do with the code.
 #[derive(Clone, PartialEq)]
 pub enum Mode {
     /// Only read it.
     Read,
-    /// Edit the code of whichever run is on the stage.
-    Free,
+    /// Edit the code of whichever run is on the stage. In a lesson, this has its id.
+    Free(String),
     /// Solve a task.
     Task(Rc<Assignment>),
+}
+
+impl Mode {
+    /// The id of the lesson to which the code belongs, or nothing.
+    pub fn lesson(&self) -> &str {
+        match self {
+            Mode::Read => "",
+            Mode::Free(lesson) => lesson,
+            Mode::Task(task) => &task.lesson.id,
+        }
+    }
 }
 
 /// A task of a lesson.
 #[derive(PartialEq)]
 pub struct Assignment {
-    /// Tells its draft from those of all other tasks.
-    pub key: String,
-    /// Its title.
-    pub title: String,
+    /// Its lesson.
+    pub lesson: Rc<FullLesson>,
+    /// The index of its step.
+    pub step: usize,
+    /// The place of its draft.
+    pub place: Place,
     /// The starting code, the cluster, and what the code must survive.
     pub task: CodeTask,
     /// The reader's latest solution. A learning platform brings it to any browser.

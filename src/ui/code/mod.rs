@@ -5,7 +5,6 @@
 //! here. What the user types is a draft until it runs.
 
 mod assignment;
-mod storage;
 mod trial;
 mod workbench;
 

@@ -6,12 +6,13 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::assignment::Assignment;
-use super::storage::minute;
 use super::workbench::Workbench;
-use crate::lesson::code::code_in;
-use crate::player::code::drafts::Draft;
+use crate::player::storage::{Document, Keeper};
 use crate::protocols::blocks::phrases::counted;
 use crate::ui::hooks::{browser, storage};
+
+/// The value of the last entry of the list.
+const DELETE: &str = "delete";
 
 /// A version that the editor does not show.
 pub struct Version {
@@ -27,10 +28,8 @@ pub fn others(bench: &Workbench) -> Vec<Version> {
         code: code.into(),
         is_draft: false,
     };
-    let example = bench.opened.entry.workload.map_or("", |workload| workload.example);
-    let start = bench.assignment().map_or_else(|| code_in(example), |it| it.task.start.clone());
     let mut all = vec![
-        given("The starting code", &start),
+        given("The starting code", &bench.starting_code()),
         given("The code on the stage", &bench.staged().code),
     ];
     if let Some(Assignment { solved, carried, .. }) = bench.assignment() {
@@ -39,8 +38,8 @@ pub fn others(bench: &Workbench) -> Vec<Version> {
     } else {
         all.push(given("The code as it was opened", &bench.opened.code));
     }
-    for draft in bench.drafts().all() {
-        all.push(Version { label: label(draft), code: draft.code.clone(), is_draft: true });
+    for draft in bench.drafts() {
+        all.push(Version { label: label(&draft), code: draft.text, is_draft: true });
     }
 
     let (shown, mut others) = (bench.code(), Vec::<Version>::new());
@@ -62,6 +61,9 @@ pub fn menu(bench: &Rc<Workbench>, versions: &Rc<Vec<Version>>) -> Html {
             if let Some(version) = list.value().parse().ok().and_then(|it: usize| versions.get(it))
             {
                 bench.switch_to(&version.code);
+            } else if list.value() == DELETE {
+                let drafts = bench.clone();
+                storage::make_room(move |_: &Keeper| drafts.drafts(), bench.on(|it| it.redraw()));
             }
             list.set_value("");
         }
@@ -73,6 +75,9 @@ pub fn menu(bench: &Rc<Workbench>, versions: &Rc<Vec<Version>>) -> Html {
                 for (place, version) in versions.iter().enumerate() {
                     <option value={place.to_string()}>{&version.label}</option>
                 }
+                if versions.iter().any(|version| version.is_draft) {
+                    <option value={DELETE}>{"Delete drafts…"}</option>
+                }
             </select>
         }
     }
@@ -81,9 +86,7 @@ pub fn menu(bench: &Rc<Workbench>, versions: &Rc<Vec<Version>>) -> Html {
 /// Tells a reader who has just arrived that the editor shows their own code, or that there is a draft.
 pub fn notice(bench: &Rc<Workbench>, versions: &[Version]) -> Option<Html> {
     let (text, button, code) = if bench.is_used() {
-        let text = "This page cannot store your draft. Copy it before you leave.";
-        return storage::has_refused()
-            .then(|| html! { <p class="code-note code-notice">{text}</p> });
+        return None;
     } else if bench.is_staged() {
         let latest = versions.iter().find(|version| version.is_draft)?;
         (format!("You have a draft: {}.", latest.label), "Open it", latest.code.as_str().into())
@@ -106,11 +109,7 @@ pub fn notice(bench: &Rc<Workbench>, versions: &[Version]) -> Option<Html> {
 }
 
 /// `Your own echo, 3 lines, 5 minutes ago`
-fn label(draft: &Draft) -> String {
-    let age = match u64::from(minute().saturating_sub(draft.minute)) {
-        minutes @ ..120 => counted(minutes.max(1), "minute"),
-        minutes @ ..2_880 => counted(minutes / 60, "hour"),
-        minutes => counted(minutes / 1_440, "day"),
-    };
-    format!("{}, {}, {age} ago", draft.title, counted(draft.code.lines().count() as u64, "line"))
+fn label(draft: &Document) -> String {
+    let lines = counted(draft.text.lines().count() as u64, "line");
+    format!("{}, {lines}, {}", draft.title, storage::age(draft))
 }

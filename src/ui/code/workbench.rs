@@ -7,14 +7,14 @@ use yew::Callback;
 use yew::functional::UseForceUpdateHandle;
 
 use super::assignment::{Assignment, Mode};
-use super::storage::{Stored, minute};
 use super::trial::{Failure, Job, Status, Trial, Update};
 use crate::fuzz::user_code::Plan;
-use crate::player::code::drafts::{Draft, Drafts, Place};
+use crate::lesson::code::code_in;
 use crate::player::code::origin::Origin;
 use crate::player::code::{StagedCode, side_by_side};
+use crate::player::storage::{Document as Draft, Kind, Place, is_rewrite};
 use crate::scenario::{Document, parse_full};
-use crate::ui::hooks::{browser, worker};
+use crate::ui::hooks::{browser, storage, worker};
 use crate::ui::state::store::{Command, Store};
 use interleave_sandbox::Program;
 
@@ -29,6 +29,8 @@ pub struct Workbench {
     /// The code that was on the stage before the present one.
     former: RefCell<Option<Rc<str>>>,
     place: RefCell<Place>,
+    /// The saved version of the text in the editor.
+    draft: RefCell<Option<Draft>>,
     /// True once the reader has edited or run the code.
     is_used: Cell<bool>,
     syntax_error: RefCell<Option<(u32, String)>>,
@@ -46,13 +48,19 @@ impl PartialEq for Workbench {
 impl Workbench {
     /// Begins with the draft of this task or run, if there is one.
     pub fn new(store: Store, mode: Mode, opened: StagedCode, redraw: UseForceUpdateHandle) -> Self {
-        let (place, drafts) =
-            (place(&mode, &opened), Drafts::load(opened.entry).unwrap_or_default());
-        let code = match (&mode, drafts.at(&place)) {
-            (Mode::Read, _) | (Mode::Free, None) => opened.code.clone(),
-            (_, Some(draft)) => draft.code.as_str().into(),
-            (Mode::Task(it), None) => it.first_code(),
+        let (place, kind) = (place(&mode, &opened), kind(&opened));
+        let draft = storage::read(|keeper| match &mode {
+            Mode::Read => None,
+            Mode::Free(_) => keeper.documents(&kind).into_iter().find(|it| it.place == place),
+            Mode::Task(it) => keeper.document_at(&kind, &it.lesson, it.step),
+        });
+        let code = match (&draft, &mode) {
+            (Some(draft), _) => draft.text.as_str().into(),
+            (None, Mode::Task(it)) => it.first_code(),
+            (None, _) => opened.code.clone(),
         };
+        // A draft from another lesson, or from none, stays there when this one is edited.
+        let draft = RefCell::new(draft.filter(|draft| draft.lesson == mode.lesson()));
         let (code, place) = (RefCell::new(code), RefCell::new(place));
         let (former, is_used, syntax_error, trial, awaits_cause) = Default::default();
         Workbench {
@@ -63,6 +71,7 @@ impl Workbench {
             code,
             former,
             place,
+            draft,
             is_used,
             syntax_error,
             trial,
@@ -97,6 +106,10 @@ impl Workbench {
         self.staged().is(&self.code())
     }
 
+    pub fn redraw(&self) {
+        self.redraw.force_update();
+    }
+
     pub fn is_used(&self) -> bool {
         self.is_used.get()
     }
@@ -105,8 +118,9 @@ impl Workbench {
         if let Mode::Task(task) = &self.mode { Some(task) } else { None }
     }
 
-    pub fn drafts(&self) -> Drafts {
-        Drafts::load(self.opened.entry).unwrap_or_default()
+    /// All saved versions of code for this workload, the latest first.
+    pub fn drafts(&self) -> Vec<Draft> {
+        storage::read(|keeper| keeper.documents(&kind(&self.opened)))
     }
 
     pub fn trial(&self) -> Ref<'_, Option<Trial>> {
@@ -128,14 +142,13 @@ impl Workbench {
 
     /// Takes the next version of the same draft.
     pub fn edit(&self, code: &str) {
-        let mut drafts = self.drafts();
-        drafts.remove(&self.place.borrow(), &self.code());
-        self.keep(drafts, code);
+        let continued = self.draft.take().filter(|draft| !is_rewrite(&draft.text, code));
+        self.keep(code, continued);
     }
 
     /// Takes other code. The present draft stays among the earlier ones.
     pub fn switch_to(&self, code: &str) {
-        self.keep(self.drafts(), code);
+        self.keep(code, None);
     }
 
     /// Plays the actions on the stage from their start, with the text in the editor. Returns false if
@@ -145,6 +158,7 @@ impl Workbench {
             return false;
         }
         self.former.replace(self.old_code());
+        self.keep_staged();
         self.put_on_stage(self.staged().replaced(&self.text(), &self.code()), "Run the code");
         self.is_staged()
     }
@@ -164,7 +178,8 @@ impl Workbench {
 
     /// The text of the scenario that was tried, while its failure is on the stage.
     pub fn origin(&self) -> Option<String> {
-        let (origin, lane) = (Origin::load(self.opened.entry)?, self.staged().lane);
+        let origin = storage::read(|keeper| keeper.origin(self.opened.entry.info.id))?;
+        let lane = self.staged().lane;
         self.store.read(|run| {
             let setup = &run.source().scenario.lanes().nth(lane)?.setup;
             origin.has_led_to(setup).then_some(origin.tried)
@@ -254,7 +269,9 @@ impl Workbench {
     }
 
     fn show_failure(&self, job: &Job, failure: &Failure) {
-        Origin { tried: job.text.clone(), failure: failure.text.clone() }.save(self.opened.entry);
+        let lesson = Some(self.mode.lesson().to_string());
+        let origin = Origin { tried: job.text.clone(), failure: failure.text.clone(), lesson };
+        storage::write(|keeper| keeper.save_origin(self.opened.entry.info.id, &origin));
         self.put_on_stage(self.staged().moved_to(&failure.text, &self.text()), "Show the failure");
         self.awaits_cause.set(failure.cause.is_none());
         match failure.cause {
@@ -291,18 +308,37 @@ impl Workbench {
         }
     }
 
-    fn keep(&self, mut drafts: Drafts, code: &str) {
-        let place = place(&self.mode, &self.staged());
-        let title =
-            self.assignment().map_or(self.store.scene().title.to_string(), |it| it.title.clone());
-        drafts.add(Draft {
-            place: Some(place.clone()),
-            title,
-            minute: minute(),
-            code: code.into(),
-        });
-        drafts.save(self.opened.entry);
-        self.place.replace(place);
+    /// Keeps the code on the stage among the drafts, if the text in the editor has little left of it.
+    fn keep_staged(&self) {
+        let staged = self.staged();
+        let is_kept = || self.drafts().iter().any(|draft| staged.is(&draft.text));
+        if !staged.is(&self.starting_code()) && is_rewrite(&staged.code, &self.code()) && !is_kept()
+        {
+            let old = Draft { place: Place::None, ..self.draft_with(&staged.code) };
+            storage::write(|keeper| keeper.save(&old, None));
+        }
+    }
+
+    /// The code of the task or the workload before anyone has edited it.
+    pub fn starting_code(&self) -> String {
+        let example = self.opened.entry.workload.map_or("", |workload| workload.example);
+        self.assignment().map_or_else(|| code_in(example), |it| it.task.start.clone())
+    }
+
+    fn draft_with(&self, code: &str) -> Draft {
+        let title = match self.assignment() {
+            Some(it) => it.lesson.steps[it.step].title.clone(),
+            None => self.store.scene().title.to_string(),
+        };
+        let (place, lesson) = (place(&self.mode, &self.staged()), self.mode.lesson().to_string());
+        Draft { place, lesson, ..Draft::new(kind(&self.opened), &title, code) }
+    }
+
+    fn keep(&self, code: &str, continued: Option<Draft>) {
+        let draft = self.draft_with(code);
+        storage::write(|keeper| keeper.save(&draft, continued.as_ref()));
+        self.place.replace(draft.place.clone());
+        self.draft.replace(Some(draft));
         self.code.replace(code.into());
         self.is_used.set(true);
         self.redraw.force_update();
@@ -316,7 +352,11 @@ impl Workbench {
 
 fn place(mode: &Mode, staged: &StagedCode) -> Place {
     match mode {
-        Mode::Task(task) => Place::Task(task.key.clone()),
-        Mode::Read | Mode::Free => Place::beside(staged),
+        Mode::Task(task) => task.place.clone(),
+        Mode::Read | Mode::Free(_) => Place::beside(staged),
     }
+}
+
+fn kind(staged: &StagedCode) -> Kind {
+    Kind::Code(staged.entry.info.id.to_string())
 }

@@ -3,15 +3,13 @@
 use yew::prelude::*;
 
 use crate::player::site_address::{private_place, read};
+use crate::player::storage::Setting;
 use crate::ui::hooks::{browser, storage};
-
-/// The key of what the user has typed.
-const KEY: &str = "interleave-public-address";
 
 /// The address with which shared links begin.
 pub fn site() -> String {
     let own = browser::laboratory();
-    let typed = private_place(&own).and_then(|_| storage::read(KEY));
+    let typed = private_place(&own).and_then(|_| typed());
     typed.and_then(|typed| read(&typed).ok()).unwrap_or(own)
 }
 
@@ -23,14 +21,14 @@ pub fn use_site() -> (String, Html) {
     if private_place(&browser::laboratory()).is_none() {
         return (site, Html::default());
     }
-    let typed = storage::read(KEY).unwrap_or_default();
+    let typed = typed().unwrap_or_default();
     let warning = match (read(&typed), private_place(&site)) {
         (Err(why), _) if !typed.trim().is_empty() => format!("This address is not used: {why}."),
         (_, Some(place)) => format!("Links lead to {place}, so others cannot open them."),
         (_, None) => String::new(),
     };
     let oninput = move |event: InputEvent| {
-        storage::write(KEY, &browser::event_value(&event));
+        storage::write(|keeper| keeper.set(Setting::PublicAddress, &browser::event_value(&event)));
         redraw.force_update();
     };
     let field = html! {
@@ -44,4 +42,8 @@ pub fn use_site() -> (String, Html) {
         </div>
     };
     (site, field)
+}
+
+fn typed() -> Option<String> {
+    storage::read(|keeper| keeper.setting(Setting::PublicAddress))
 }

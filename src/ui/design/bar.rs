@@ -4,10 +4,9 @@ use yew::prelude::*;
 
 use super::comparison::COMPARISON;
 use super::editor::{Editor, HEADING, refusal, use_editor};
-use super::last;
 use crate::player::design::Edit;
 use crate::player::panes::{Dialog, Tab};
-use crate::ui::hooks::browser;
+use crate::ui::hooks::{browser, storage};
 use crate::ui::state::store::{Command, View};
 use interleave_design::Kind;
 
@@ -23,13 +22,7 @@ pub struct BarProps {
 #[component]
 pub fn Bar(props: &BarProps) -> Html {
     let editor = use_editor();
-    use_effect_with(editor.clone(), |editor| {
-        editor.store.read(|run| {
-            if run.is_changed() && run.passage().is_none() {
-                last::keep(&run.text());
-            }
-        })
-    });
+    use_saving(&editor);
     let refused = use_state(|| None::<(Editor, String)>);
     let on = |press: fn(&Editor, usize, &MouseEvent) -> Result<(), String>, nth: usize| {
         let (editor, refused) = (editor.clone(), refused.setter());
@@ -61,6 +54,25 @@ pub fn Bar(props: &BarProps) -> Html {
             }
         </section>
     }
+}
+
+/// Saves each changed design in place of its last version.
+#[hook]
+fn use_saving(editor: &Editor) {
+    // The text with which the design was opened, and its last one.
+    let last = use_mut_ref(<(String, String)>::default);
+    use_effect_with(editor.clone(), move |editor| {
+        let (opened, text, is_work) = editor.store.read(|run| {
+            let opened = run.earlier_designs().pop().map_or_else(|| run.text(), |(_, text)| text);
+            (opened, run.text(), run.is_changed() && run.passage().is_none())
+        });
+        let (opened_before, before) = last.replace((opened.clone(), text.clone()));
+        if is_work && !browser::is_framed() {
+            let title = if editor.title.is_empty() { "Design" } else { &editor.title };
+            let before = if opened == opened_before { &before } else { "" };
+            storage::write(|keeper| keeper.save_design(title, &text, before));
+        }
+    });
 }
 
 fn add(editor: &Editor, nth: usize, event: &MouseEvent) -> Result<(), String> {

@@ -7,7 +7,6 @@
 //! [`Edit`]: crate::player::design::Edit
 
 mod editor;
-mod last;
 
 mod button;
 mod field;

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::comparison::comparison;
 use super::editor::{Editor, HEADING};
 use super::field::Field;
-use super::last;
+use super::start::own_designs;
 use crate::player::design::{Edit, PartLine};
 use crate::ui::state::store::Command;
 
@@ -22,7 +22,7 @@ pub struct OverviewProps {
 pub fn Overview(props: &OverviewProps) -> Html {
     let editor = &props.editor;
     let parts = &editor.outline.parts;
-    let last = (parts.len() == 1).then(last::text).flatten();
+    let last = (parts.len() == 1).then(|| own_designs().into_iter().next()).flatten();
     let hint = match () {
         () if props.is_at_control => {
             "Control replaces a failed primary, and starts replicas for autoscaling. It comes with \
@@ -48,8 +48,8 @@ pub fn Overview(props: &OverviewProps) -> Html {
         <section class="design-overview" aria-labelledby={HEADING}>
             <h2 id={HEADING} tabindex="-1">{"Design"}</h2>
             <p class="doc">{hint}</p>
-            if let Some(text) = last {
-                <button type="button" class="small" onclick={editor.store.on(Command::OpenText(text))}>
+            if let Some(design) = last {
+                <button type="button" class="small" onclick={editor.store.on(Command::OpenText(design.text))}>
                     {"Go on with your last design"}
                 </button>
             }

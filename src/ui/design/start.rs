@@ -1,10 +1,11 @@
-//! The dialog *New*: an empty design, or one of the library as a starting point.
+//! The dialog *New*: an empty design, one of the library as a starting point, or one of the user's.
 
 use yew::prelude::*;
 
-use super::last;
 use crate::player::design::EMPTY;
+use crate::player::storage::{Document, Kind};
 use crate::scenario::library;
+use crate::ui::hooks::{browser, storage};
 use crate::ui::state::store::{Command, use_store};
 
 /// The beginning of the ids of the library's starting points.
@@ -28,19 +29,32 @@ pub fn Start() -> Html {
         "Only the users. Add balancers, services, caches, databases and queues, and connect them.";
     let starters = library::all().iter().filter(|entry| entry.id.starts_with(STARTERS));
     let starters = starters.filter_map(library::LibraryEntry::summary);
+    let mut own = own_designs().into_iter();
     html! {
         <>
             <style>{include_str!("start.css")}</style>
             <ul class="design-starts">
                 {choice("Empty design".into(), about.into(), Command::OpenText(EMPTY.into()))}
-                if let Some(text) = last::text() {
+                for design in own.by_ref().take(1) {
                     {choice("Your last design".into(), "As you left it in this browser.".into(),
-                        Command::OpenText(text))}
+                        Command::OpenText(design.text))}
                 }
                 for it in starters {
                     {choice(it.title, it.about, Command::OpenLibrary(it.id.into()))}
                 }
+                for design in own {
+                    {choice(design.title.clone(), format!("Your design, {}.", storage::age(&design)),
+                        Command::OpenText(design.text))}
+                }
             </ul>
         </>
+    }
+}
+
+/// The designs that the user has edited, the latest first. A frame belongs to its host, and has none.
+pub fn own_designs() -> Vec<Document> {
+    match browser::is_framed() {
+        true => Vec::new(),
+        false => storage::read(|keeper| keeper.documents(&Kind::Design)),
     }
 }

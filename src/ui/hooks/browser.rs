@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Document, Element, HtmlElement, Window};
 
-use super::sandbox;
+use super::{history, sandbox};
 
 /// The window.
 pub fn window() -> Option<Window> {
@@ -74,7 +74,9 @@ pub async fn pause() {
 
 /// The query of the address, with its question mark.
 pub fn query() -> String {
-    window().and_then(|window| window.location().search().ok()).unwrap_or_default()
+    let address = address();
+    let before_fragment = address.split('#').next().unwrap_or_default();
+    part_from('?', before_fragment)
 }
 
 /// The fragment of the address, with its hash mark. Empty if it names an element of the document.
@@ -89,12 +91,18 @@ pub fn fragment_names_element() -> bool {
 }
 
 fn hash() -> String {
-    window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
+    part_from('#', &address())
+}
+
+/// The end of an address from a mark on. As in `Location`, a mark alone counts as nothing.
+fn part_from(mark: char, address: &str) -> String {
+    let part = address.find(mark).map(|at| &address[at..]).filter(|part| part.len() > 1);
+    part.unwrap_or_default().to_string()
 }
 
 /// The address.
 pub fn address() -> String {
-    window().and_then(|window| window.location().href().ok()).unwrap_or_default()
+    history::address()
 }
 
 /// The address without query and fragment.
@@ -114,13 +122,17 @@ pub fn laboratory() -> String {
 /// without a `hashchange` event. Frames without an address of their own refuse this; then both stay
 /// as they are.
 pub fn replace_entry(fragment: &str, state: &wasm_bindgen::JsValue) {
-    let Some(history) = window().and_then(|window| window.history().ok()) else { return };
-    let to = format!("{}{fragment}", query());
-    let _ = history.replace_state_with_url(state, "", Some(&to));
+    history::replace(&with_fragment(fragment), state);
+}
+
+/// The address with another fragment.
+pub fn with_fragment(fragment: &str) -> String {
+    format!("{}{}{fragment}", base(), query())
 }
 
 /// Loads the page again.
 pub fn reload() {
+    history::flush();
     if let Some(window) = window() {
         let _ = window.location().reload();
     }
@@ -138,9 +150,7 @@ pub fn reloaded() -> bool {
 /// Adds the current address to the history again. A later replacement of the fragment then leaves
 /// the current one reachable by the browser's Back.
 pub fn push_address() {
-    if let Some(history) = window().and_then(|window| window.history().ok()) {
-        let _ = history.push_state_with_url(&wasm_bindgen::JsValue::NULL, "", None);
-    }
+    history::push(&address(), &wasm_bindgen::JsValue::NULL);
 }
 
 /// Returns true if the page is in a frame of another page.
@@ -178,6 +188,14 @@ pub fn set_title(title: &str) {
 /// The element of that id.
 pub fn element(id: &str) -> Option<Element> {
     document()?.get_element_by_id(id)
+}
+
+/// Returns a new element at the end of the document.
+pub fn add_to_body() -> Option<Element> {
+    let document = document()?;
+    let element = document.create_element("div").ok()?;
+    document.body()?.append_child(&element).ok()?;
+    Some(element)
 }
 
 /// Whether the element of that id has the focus.

@@ -2,6 +2,7 @@
 
 pub mod browser;
 pub mod frames;
+pub mod history;
 pub mod number;
 pub mod presentation;
 pub mod sandbox;

@@ -4,10 +4,8 @@ use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
-use super::browser;
-
-/// The key of the reader's theme in the storage. `boot.js` applies it before the first paint.
-const THEME: &str = "interleave-theme";
+use super::{browser, storage};
+use crate::player::storage::Setting;
 
 /// Tells the style sheets whether the page is presenting.
 pub fn mark(presenting: bool) {
@@ -56,7 +54,5 @@ pub fn set_dark(dark: bool) {
         false => "light",
     };
     browser::set_root_attribute("data-theme", theme);
-    if let Some(storage) = browser::window().and_then(|window| window.local_storage().ok()?) {
-        let _ = storage.set_item(THEME, theme);
-    }
+    storage::write(|keeper| keeper.set(Setting::Theme, theme));
 }

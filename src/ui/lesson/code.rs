@@ -8,6 +8,7 @@ use super::raw;
 use super::visit::Visit;
 use crate::lesson::Task;
 use crate::lesson::code::CodeTask;
+use crate::player::storage::Place;
 use crate::ui::code::{Assignment, Code, Mode};
 use crate::ui::state::store::Model;
 
@@ -15,12 +16,13 @@ use crate::ui::state::store::Model;
 #[hook]
 pub fn use_editor(visit: &Rc<Visit>) -> Option<Html> {
     let progress = visit.progress();
-    let task = use_memo((Rc::as_ptr(visit), progress.place()), |_| assignment(visit).map(Rc::new));
+    let key = (Rc::as_ptr(visit), progress.place(), visit.turns.get());
+    let task = use_memo(key, |_| assignment(visit).map(Rc::new));
     let Model { throttled: view, shell, .. } = visit.store.model();
     let mode = match (&*task, &progress.step().task) {
         (Some(task), _) if !progress.task().is_demonstration => Mode::Task(task.clone()),
         // The author's solution is only the code on the stage, so the reader's draft stays with the task.
-        (Some(_), _) | (None, Task::Explore(_)) => Mode::Free,
+        (Some(_), _) | (None, Task::Explore(_)) => Mode::Free(progress.lesson().id.clone()),
         (None, _) => return None,
     };
     shell.has_code.then(|| {
@@ -41,8 +43,9 @@ fn assignment(visit: &Rc<Visit>) -> Option<Assignment> {
     let step = progress.step();
     Some(Assignment {
         task: CodeTask::of(step)?,
-        key: format!("{} {}", progress.lesson().id, step.title),
-        title: step.title.clone(),
+        lesson: progress.full_lesson().clone(),
+        step: progress.place(),
+        place: Place::in_lesson(progress.lesson(), progress.place()),
         solved: progress.solved_code().map(String::from).into(),
         carried: progress.carried_code().map(String::from),
         onresult: Callback::from(move |(code, failure): (Rc<str>, _)| {

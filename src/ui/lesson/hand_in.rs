@@ -1,5 +1,7 @@
 //! The form that makes the result link: at the last step of a lesson, or below a course's contents.
 
+use std::rc::Rc;
+
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -7,9 +9,10 @@ use super::bookmark;
 use super::speech::{fill, say};
 use crate::lesson::language::Language;
 use crate::lesson::language::words::{self, Word};
+use crate::lesson::{FullLesson, own};
 use crate::ui::components::files::file_name;
 use crate::ui::hooks::scroll::{self, Edge};
-use crate::ui::hooks::{browser, sandbox};
+use crate::ui::hooks::{browser, sandbox, storage};
 
 /// Properties of [`HandIn`].
 #[derive(Properties, PartialEq)]
@@ -18,6 +21,11 @@ pub struct HandInProps {
     pub language: Language,
     /// The title of the lesson or the course.
     pub title: String,
+    /// That lesson, or those of the course.
+    pub lessons: Vec<Rc<FullLesson>>,
+    /// True for a course.
+    #[prop_or_default]
+    pub is_course: bool,
     /// The reader's name.
     pub name: String,
     /// The number of tasks that are right.
@@ -50,9 +58,10 @@ pub fn HandIn(props: &HandInProps) -> Html {
     };
     let clear = {
         let (language, onclear) = (language.clone(), onclear.clone());
+        let (lessons, is_course) = (props.lessons.clone(), props.is_course);
         move |_| {
-            let (question, onclear) = (language.say(words::DELETE_QUESTION), onclear.clone());
-            sandbox::confirm(question, language.say(words::DELETE), move || onclear.emit(()));
+            let (question, onclear) = (question(&language, &lessons, is_course), onclear.clone());
+            sandbox::confirm(&question, language.say(words::DELETE), move || onclear.emit(()));
         }
     };
     let ontoggle = |event: Event| {
@@ -75,6 +84,23 @@ pub fn HandIn(props: &HandInProps) -> Html {
             }
         </details>
     }
+}
+
+/// Asks before the reader's work is deleted, and names the lessons that have some.
+fn question(language: &Language, lessons: &[Rc<FullLesson>], is_course: bool) -> String {
+    let has_work = |lesson: &&Rc<FullLesson>| !is_course || storage::read(|it| it.is_begun(lesson));
+    let (mut all, mut of_site) = (Vec::new(), Vec::new());
+    for lesson in lessons.iter().filter(has_work) {
+        let quoted = |title: &String| language.fill(words::QUOTED, &[title]);
+        let others = storage::read(|keeper| keeper.other_titles(lesson));
+        all.extend([&lesson.title].into_iter().chain(&others).map(quoted));
+        of_site.extend((is_course && !own::is_id(&lesson.id)).then(|| quoted(&lesson.title)));
+    }
+    let mut sentences = vec![language.say(words::DELETE_QUESTION).to_string()];
+    for (word, titles) in [(words::DELETE_LESSONS, all), (words::DELETE_ON_SITE, of_site)] {
+        sentences.extend((!titles.is_empty()).then(|| language.fill(word, &[&titles.join(", ")])));
+    }
+    sentences.join("\n\n")
 }
 
 /// The link, with buttons to copy it and to save it.

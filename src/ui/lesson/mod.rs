@@ -8,6 +8,7 @@ pub mod course;
 mod hand_in;
 pub mod summary;
 pub mod loading;
+mod moment;
 mod nav;
 mod platform;
 mod replayed;
@@ -23,24 +24,28 @@ use yew::prelude::*;
 use yew::virtual_dom::AttrValue;
 
 use self::hand_in::HandIn;
+use self::moment::Moment;
 use self::replayed::use_replay;
 use self::result::RESULT;
 use self::speech::{fill, label, say};
 use self::visit::Visit;
 use self::way::WAY;
-use super::hooks::browser;
 use super::hooks::scroll::{self, Edge};
+use super::hooks::{browser, storage};
 use super::state::store::{View, use_store};
 use crate::lesson::FullLesson;
 use crate::lesson::attempt::Verdict;
 use crate::lesson::beat::Phase;
 use crate::lesson::language::words;
-use crate::lesson::progress::{Outcome, Progress};
+use crate::lesson::progress::Outcome;
 use crate::player::scene::Selection;
+use crate::player::storage::Setting;
 
-/// Returns the lesson that the document carries, if it is the page of one.
+/// Returns the lesson that the document carries, if it is the page of one. The course continues there.
 pub fn of_document() -> Option<FullLesson> {
-    FullLesson::from_json(&browser::text_of("lesson")?)
+    let lesson = FullLesson::from_json(&browser::text_of("lesson")?)?;
+    storage::write(|keeper| keeper.set(Setting::LastLesson, &lesson.id));
+    Some(lesson)
 }
 
 /// Properties of [`LessonPane`].
@@ -150,13 +155,9 @@ fn hand_in_form(visit: &Rc<Visit>) -> Html {
     let (lesson, results) = (progress.full_lesson(), progress.results());
     let (signer, clearer) = (visit.clone(), visit.clone());
     let onname = move |name| signer.change(|progress| progress.sign(name));
-    let onclear = move |()| {
-        clearer.change(Progress::clear);
-        bookmark::clear(clearer.progress().full_lesson());
-        clearer.go(0);
-    };
+    let onclear = move |()| clearer.clear();
     html! {
-        <HandIn language={lesson.language.clone()} title={lesson.title.clone()}
+        <HandIn language={lesson.language.clone()} title={lesson.title.clone()} lessons={vec![lesson.clone()]}
             name={results.name.clone()} score={results.score()} tasks={results.records.len()}
             fragment={crate::lesson::hand_in::of_lesson(lesson, results)} {onname} {onclear} />
     }
@@ -168,7 +169,11 @@ fn use_visit(props: &LessonPaneProps) -> Rc<Visit> {
     let LessonPaneProps { lesson, step, view, selection, onoutcome } = props;
     let (store, redraw) = (use_store(), use_force_update());
     // A lesson that is being edited stays at its step and its page.
-    let place = use_mut_ref(|| (bookmark::step(&lesson.id), 0));
+    let place = use_mut_ref(|| {
+        let moment = Moment::of_tab(&lesson.id);
+        let step = bookmark::step(lesson, moment.as_ref().map(|moment| moment.step));
+        (step, moment.filter(|moment| moment.step == step).map_or(0, |moment| moment.page))
+    });
     let visit = use_memo((lesson.clone(), *step), |(lesson, step)| {
         let (before, page) = *place.borrow();
         let visit = Visit::new(store, lesson.clone(), step.unwrap_or(before), redraw);
@@ -178,9 +183,15 @@ fn use_visit(props: &LessonPaneProps) -> Rc<Visit> {
     *place.borrow_mut() = (visit.progress().place(), visit.page.get());
 
     let begun = visit.clone();
-    use_effect_with((lesson.clone(), *step), move |_| begun.begin());
+    use_effect_with((lesson.clone(), *step), move |_| {
+        begun.begin();
+        let listener = storage::watch(move || begun.refresh());
+        move || drop(listener)
+    });
     let observer = visit.clone();
     use_effect_with((view.clone(), *selection), move |_| observer.observe());
+    let saver = visit.clone();
+    use_effect(move || saver.save_moment());
     let (reporter, onoutcome) = (visit.clone(), onoutcome.clone());
     let outcome = visit.progress().outcome();
     use_effect_with(outcome, move |outcome| {

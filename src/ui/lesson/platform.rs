@@ -28,6 +28,8 @@ pub struct Platform {
     language: Language,
     /// The ids of the lessons whose saved results await their replay.
     doubted: Vec<String>,
+    /// True while the platform lacks the last change.
+    has_failed: bool,
 }
 
 /// The `AttemptReport` of `scorm.js`.
@@ -54,7 +56,8 @@ impl Platform {
             Some((state, lost)) => (state, (lost > 0).then_some(words::TASKS_CHANGED)),
             None => (State::new(lessons), (!saved.is_empty()).then_some(words::UNREADABLE)),
         };
-        let platform = Platform { connection, state, loss, language, doubted: Vec::new() };
+        let (doubted, has_failed) = Default::default();
+        let mut platform = Platform { connection, state, loss, language, doubted, has_failed };
         // What could not be resumed stays on the platform until the student goes on.
         if loss.is_some() {
             show_notice(&platform.language, loss);
@@ -110,7 +113,7 @@ impl Platform {
         let before = self.state.lessons[place].clone();
         self.state.lessons[place].step = step.min(before.lesson.steps.len() - 1);
         let interactions = self.state.update(place, results);
-        self.state.lessons[place] == before || self.save(&interactions, true)
+        (self.state.lessons[place] == before && !self.has_failed) || self.save(&interactions, true)
     }
 
     /// Stores the name. It goes to the platform's server with the next change, and not with each key.
@@ -121,7 +124,14 @@ impl Platform {
         }
     }
 
-    fn save(&self, interactions: &[Interaction], is_urgent: bool) -> bool {
+    /// Saves again if the last save has failed.
+    pub fn retry(&mut self) {
+        if self.has_failed {
+            self.save(&[], true);
+        }
+    }
+
+    fn save(&mut self, interactions: &[Interaction], is_urgent: bool) -> bool {
         let detail = self.state.suspend().and_then(|(text, detail)| {
             let (score, is_complete) = (self.state.score(), self.state.is_complete());
             let report = Report { state: &text, score, is_complete, interactions, is_urgent };
@@ -137,6 +147,7 @@ impl Platform {
             Some(_) => self.loss.or(Some(words::NO_ROOM)),
         };
         show_notice(&self.language, notice);
+        self.has_failed = detail.is_none();
         detail.is_some()
     }
 }

@@ -341,11 +341,16 @@ fn buttons<'a>(visit: &Rc<Visit>, suggestions: impl IntoIterator<Item = &'a Sugg
     html! { <div class="acts">{for buttons}</div> }
 }
 
+/// The button that begins another attempt. Until the next move, it brings the last one back.
 fn restart(visit: &Rc<Visit>, is_advised: bool) -> Html {
-    let text = say(&visit.progress().full_lesson().language, words::START_AGAIN);
+    let (word, act): (_, fn(&Visit)) = match visit.offers_attempt() {
+        true => (words::LAST_ATTEMPT, Visit::resume_attempt),
+        false => (words::START_AGAIN, Visit::restart),
+    };
+    let text = say(&visit.progress().full_lesson().language, word);
     html! {
         <button type="button" class={classes!("small", is_advised.then_some("primary"))}
-            onclick={visit.on(Visit::restart)}>{text}</button>
+            onclick={visit.on_press(true, act)}>{text}</button>
     }
 }
 

@@ -9,6 +9,7 @@ use yew::Callback;
 use yew::functional::UseForceUpdateHandle;
 
 use super::bookmark;
+use super::moment::{Kept, Moment};
 use crate::lesson::attempt::{Attempt, Verdict};
 use crate::lesson::beat::Phase;
 use crate::lesson::challenge::{self, Challenge, Design};
@@ -21,7 +22,7 @@ use crate::player::passage::Passage;
 use crate::player::scene::Selection;
 use crate::scenario::parse::protocols_in;
 use crate::types::{NodeId, Time};
-use crate::ui::hooks::browser;
+use crate::ui::hooks::{browser, history};
 use crate::ui::state::store::{Command, Store};
 
 /// While the run plays, it is judged at most this often, in milliseconds, ...
@@ -54,6 +55,9 @@ pub struct Visit {
     draft: RefCell<Option<Rc<Draft>>>,
     /// The run of a challenge that was last observed.
     seen: Cell<(u32, u32)>,
+    pub(super) kept: RefCell<Kept>,
+    /// The moment before a reload, until the stage has the run of its step.
+    reloaded: RefCell<Option<Moment>>,
 }
 
 /// The design on the stage of a challenge.
@@ -82,7 +86,7 @@ impl Visit {
         }
         let progress = RefCell::new(progress);
         let (turns, page, judge_at, is_played, challenge, draft, seen) = Default::default();
-        let (entered, story, has_ended_task) = Default::default();
+        let (entered, story, has_ended_task, kept, reloaded) = Default::default();
         Visit {
             store,
             progress,
@@ -97,6 +101,8 @@ impl Visit {
             challenge,
             draft,
             seen,
+            kept,
+            reloaded,
         }
     }
 
@@ -132,14 +138,40 @@ impl Visit {
         let before = self.progress().results().clone();
         let value = change(&mut self.progress.borrow_mut());
         if *self.progress().results() != before {
-            bookmark::save_results(&self.progress(), &before);
+            bookmark::save_results(&mut self.progress.borrow_mut(), &before);
         }
         self.redraw.force_update();
         value
     }
 
-    /// Shows the first step of the visit.
+    /// Takes the results as another tab has left them.
+    pub fn refresh(&self) {
+        let lesson = self.progress().full_lesson().clone();
+        if !lesson.id.is_empty() && !bookmark::is_on_platform() {
+            self.progress.borrow_mut().set_results(bookmark::results(&lesson));
+            self.redraw.force_update();
+        }
+    }
+
+    /// Deletes the reader's work in this lesson, and goes to its first step.
+    pub fn clear(&self) {
+        bookmark::clear(self.progress().full_lesson());
+        self.progress.borrow_mut().clear();
+        self.go(0);
+    }
+
+    /// Returns true until the moment before a reload is on the stage again.
+    pub(super) fn is_resuming(&self) -> bool {
+        self.reloaded.borrow().is_some()
+    }
+
+    /// Shows the first step of the visit, at the moment at which this tab has left it.
     pub fn begin(&self) {
+        let moment = Moment::of_tab(&self.progress().lesson().id);
+        let is_here =
+            |it: &Moment| (it.step, it.page) == (self.progress().place(), self.page.get());
+        self.reloaded.replace(moment.filter(|it| is_here(it) && self.phase() == Phase::Open));
+        self.find_attempt();
         match self.phase() {
             // Nothing moves before the reader has done anything.
             Phase::Beat(beat) if self.store.query().autoplay != Some(true) => {
@@ -148,6 +180,10 @@ impl Visit {
                 self.store.send(Command::Present(Presentation { at, ..shown }));
             }
             _ => self.present(),
+        }
+        let saved = bookmark::results(self.progress().full_lesson());
+        if self.progress().results().finished && !saved.finished {
+            bookmark::save_results(&mut self.progress.borrow_mut(), &saved);
         }
         bookmark::save_step(&self.progress());
         self.report();
@@ -219,14 +255,18 @@ impl Visit {
     fn enter(&self, step: usize, page: usize) {
         self.turns.set(self.turns.get() + 1);
         self.challenge.take();
+        self.reloaded.take();
         self.page.set(0);
         let has_picture = self.change(|progress| progress.go(step));
         self.open_at(page);
+        self.find_attempt();
         if has_picture {
             self.present();
         }
         bookmark::save_step(&self.progress());
-        bookmark::address_step(&self.progress());
+        if !self.progress().lesson().id.is_empty() {
+            history::replace(&bookmark::address(&self.progress()), &history::state());
+        }
         if self.progress().is_last() {
             self.report();
         }
@@ -282,6 +322,12 @@ impl Visit {
     pub fn toggle(&self, nth: usize) {
         let Some(Blank { form, .. }) = self.progress().step().blank() else { return };
         self.enter_part(nth, 1 - form.part(self.entered.get(), nth));
+        self.mark_entered();
+    }
+
+    /// Marks the servers that the answer has so far.
+    pub(super) fn mark_entered(&self) {
+        let Some(Blank { form, .. }) = self.progress().step().blank() else { return };
         let chosen = self.servers_of_blank().into_iter();
         let chosen = chosen.filter(|(nth, _)| form.part(self.entered.get(), *nth) == 1);
         let mark = |(_, node)| Highlight { what: Selection::Node(node), note: "".into() };
@@ -426,6 +472,9 @@ impl Visit {
         let (scene, begin) = (self.store.scene(), browser::now_ms());
         if scene.seeking || !self.is_ready() || self.phase() != Phase::Open {
             return;
+        }
+        if let Some(moment) = self.reloaded.take() {
+            return self.resume(moment);
         }
         let own = self.start().passage;
         let is_shown = |it: &Passage| (it.from, it.rests_at) == (own.from, own.rests_at);

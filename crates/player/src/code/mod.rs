@@ -2,7 +2,6 @@
 //! stage.
 
 pub mod advice;
-pub mod drafts;
 pub mod origin;
 pub mod transcript;
 

@@ -13,6 +13,8 @@ pub struct Origin {
     pub tried: String,
     /// Its failure.
     pub failure: String,
+    /// The id of the lesson in which that happened, or nothing. `None` if that is not known.
+    pub lesson: Option<String>,
 }
 
 impl Origin {

@@ -7,6 +7,7 @@ pub mod links;
 mod open;
 mod perform;
 mod reader;
+mod resume;
 mod revise;
 mod script;
 mod stage;
@@ -20,6 +21,7 @@ use std::rc::Rc;
 
 pub use self::frame::Frame;
 pub use self::reader::Reader;
+pub use self::resume::Played;
 use self::tune::Untuned;
 use self::turns::Turns;
 use self::undo::Undo;

@@ -73,6 +73,7 @@ impl Lab {
             Command::OpenLibrary(id) => return self.open(source::open_library(&id)),
             Command::Repair(broken) => return self.open(Err(broken)),
             Command::Rerun(text) => return self.rerun(&text),
+            Command::Resume(played) => _ = self.resume_played(&played),
             Command::Present(shown) => return self.present(&shown),
             Command::Reveal => player.reveal(),
             Command::Press(buttons, how) => return self.press(&buttons, how),

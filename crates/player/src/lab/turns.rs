@@ -5,6 +5,8 @@
 
 use std::collections::VecDeque;
 
+use serde::{Deserialize, Serialize};
+
 use super::Lab;
 use crate::command::Pressing;
 use crate::passage::Sequel;
@@ -16,7 +18,7 @@ use interleave_model::types::Time;
 use interleave_scenario::limits::MAX_TIME;
 
 /// What is left to play, and what the reader has done.
-#[derive(Default)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Turns {
     cues: VecDeque<Cue>,
     target: Option<Target>,
@@ -28,13 +30,14 @@ pub(super) struct Turns {
 type Position = (Time, u64);
 
 /// The time up to which the run is playing.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 struct Target {
     time: Time,
     /// False if the reader may take over before that time.
     is_binding: bool,
 }
 
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 enum Cue {
     /// The button with this label begins.
     Begin(String),
@@ -42,6 +45,8 @@ enum Cue {
     Wait(Time),
     /// A wait that a later press has overtaken.
     Skip(Time),
+    /// The rest of a wait that a reload has interrupted, up to this time.
+    Reach(Time),
     Pause,
     PlayOn,
 }
@@ -51,6 +56,20 @@ impl Turns {
     pub(super) fn cancel(&mut self) {
         self.cues.clear();
         self.target = None;
+    }
+
+    /// Returns true once the reader has made a move.
+    pub(super) fn has_moves(&self) -> bool {
+        !self.made.is_empty()
+    }
+
+    /// The same turns for a paused run. It goes to the end of a wait at once.
+    pub(super) fn resumed(&self) -> Turns {
+        let mut turns = self.clone();
+        if let Some(target) = turns.target.take().filter(|target| target.is_binding) {
+            turns.cues.push_front(Cue::Reach(target.time));
+        }
+        turns
     }
 
     /// Returns true while something is left to play.
@@ -173,6 +192,7 @@ impl Lab {
                 self.player.hurry();
             }
             Cue::Skip(length) => self.player.seek_time(after(length)),
+            Cue::Reach(time) => self.player.seek_time(time),
             Cue::Pause => self.player.pause(),
             Cue::PlayOn => {
                 self.player.clear_stop_time();
@@ -203,6 +223,7 @@ impl Lab {
 mod tests {
     use super::*;
     use crate::command::{Command, Presentation};
+    use crate::lab::Played;
     use crate::lab::testing::{SILENT, STORY};
     use crate::passage::Passage;
     use interleave_lesson::attempt::Attempt;
@@ -272,6 +293,35 @@ mod tests {
                 assert_eq!(Ok(made), Attempt::solution(&step, &exercise), "{}", step.title);
                 assert_eq!(lab.moves(), exercise.moves, "{}", step.title);
             }
+        }
+    }
+
+    #[test]
+    fn a_reload_after_any_move_or_during_its_wait_changes_no_attempt() {
+        for (step, exercise) in exercises() {
+            let start =
+                Presentation { at: step.rests_at(), ..Presentation::of(&step, Default::default()) };
+            let mut lab = Lab::of(SILENT, "");
+            lab.send(Command::Present(start.clone()));
+            lab.settle();
+            assert_eq!(lab.read().played(&step.scenario), None, "{}", step.title);
+            for (nth, button) in exercise.solving_buttons().into_iter().enumerate() {
+                lab.send(Command::Press(vec![button], Pressing::Turn));
+                if nth % 2 == 0 {
+                    _ = lab.advance(100.0)
+                } else {
+                    lab.settle()
+                }
+                let json = lab.read().played(&step.scenario).expect("a move").to_json();
+
+                lab = Lab::of(SILENT, "");
+                lab.send(Command::Present(start.clone()));
+                lab.send(Command::Resume(Played::from_json(&json).expect("JSON").into()));
+                lab.settle();
+            }
+            let made = Attempt::of(lab.player.session());
+            assert_eq!(Ok(made), Attempt::solution(&step, &exercise), "{}", step.title);
+            assert_eq!(lab.moves(), exercise.moves, "{}", step.title);
         }
     }
 

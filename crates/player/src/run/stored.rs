@@ -69,7 +69,7 @@ pub fn open(texts: &[String]) -> Option<Opened> {
 }
 
 /// Starts a text in which every action that `base` lacks is the user's.
-fn start(text: &str, base: &Scenario) -> Option<Box<dyn Session>> {
+pub(crate) fn start(text: &str, base: &Scenario) -> Option<Box<dyn Session>> {
     let mut full = parse_full(text).ok()?;
     mark_recorded(&mut full.scenario, base);
     full.start(Watch::ALL).ok()

@@ -8,9 +8,10 @@ use crate::lesson::course::outline::{Item, Kind};
 use crate::lesson::course::{Texts, id_in};
 use crate::lesson::library::CHAPTERS;
 use crate::lesson::{language, own};
-use crate::ui::author::drafts;
-use crate::ui::author::files::{FileButton, take_choice};
+use crate::player::storage as documents;
+use crate::ui::author::files::{FileButton, label, take_choice};
 use crate::ui::components::button::SmallButton;
+use crate::ui::hooks::storage;
 
 /// Properties of [`Add`].
 #[derive(Properties, PartialEq)]
@@ -31,9 +32,9 @@ pub struct AddProps {
 #[component]
 pub fn Add(props: &AddProps) -> Html {
     let AddProps { items, language, texts, onadd, onfile } = props;
-    let drafts = use_memo((), |()| {
-        drafts::all().into_iter().filter(|draft| !draft.is_course).collect::<Vec<_>>()
-    });
+    // A lesson that is removed from the course becomes a draft.
+    let drafts =
+        use_memo(items.len(), |_| storage::read(|it| it.documents(&documents::Kind::Lesson)));
     let ours = items.iter().filter(|item| item.kind == Kind::Ours);
     let taken: Vec<String> = ours.map(|item| id_in(&item.text)).collect();
     let is_taken = |id: &str| taken.iter().any(|known| known == id);
@@ -84,7 +85,7 @@ pub fn Add(props: &AddProps) -> Html {
                 <select id="add-draft" class="small" aria-label="Add one of your drafts" onchange={ondraft}>
                     <option selected={true} value="">{"One of your drafts"}</option>
                     for (place, draft) in drafts.iter().enumerate() {
-                        <option value={place.to_string()}>{draft.title()}</option>
+                        <option value={place.to_string()}>{label(draft, &drafts)}</option>
                     }
                 </select>
             }

@@ -10,10 +10,12 @@ use super::add::Add;
 use super::row::{self, Edit, Row};
 use crate::lesson::course::outline::{Item, Kind, Outline};
 use crate::lesson::course::{AUTHOR, LANGUAGE, TITLE, Texts, edition, id_in};
+use crate::lesson::own;
 use crate::lesson::review::Problem;
+use crate::player::storage::Document;
 use crate::ui::author::review::Review;
 use crate::ui::components::button::SmallButton;
-use crate::ui::hooks::browser;
+use crate::ui::hooks::{browser, storage};
 
 /// The keys of the front matter, with their labels and an example.
 const FIELDS: [(&str, &str, &str); 3] =
@@ -34,7 +36,12 @@ pub struct FormProps {
     pub oncursor: Callback<usize>,
     /// Called with the file of a lesson to add.
     pub onfile: Callback<File>,
+    /// It outlasts the form, which gives way to the text.
+    pub removed: Removed,
 }
+
+/// The items that were removed, each with its place; the latest is the last.
+pub type Removed = Rc<RefCell<Vec<(usize, Item)>>>;
 
 /// The outline of a text as it was typed: reading that text again would trim a field under the cursor.
 #[derive(Default)]
@@ -43,8 +50,6 @@ struct Typed {
     outline: Outline,
     /// The values of [`FIELDS`].
     fields: [String; 3],
-    /// The item that was removed last, and its place.
-    removed: Option<(usize, Item)>,
     /// The id of the element that gets the focus next.
     focus: Option<String>,
 }
@@ -56,7 +61,7 @@ impl Typed {
         Typed { text: text.to_string(), outline, fields, ..Typed::default() }
     }
 
-    fn edit(&mut self, place: usize, edit: Edit) {
+    fn edit(&mut self, place: usize, edit: Edit, removed: &Removed) {
         let items = &mut self.outline.items;
         let Some(item) = items.get_mut(place) else { return };
         match edit {
@@ -72,7 +77,11 @@ impl Typed {
                 self.focus = Some(row::id(other, if is_up { "up" } else { "down" }));
             }
             Edit::Remove => {
-                self.removed = Some((place, items.remove(place)));
+                if item.kind == Kind::Own && item.text.trim() != own::TEMPLATE.trim() {
+                    let draft = Document::opened(&item.text, 0);
+                    storage::write(|keeper| keeper.save(&draft, None));
+                }
+                removed.borrow_mut().push((place, items.remove(place)));
                 self.focus = Some("course-undo".to_string());
             }
         }
@@ -97,7 +106,7 @@ fn changing<T>(
 /// The form.
 #[component]
 pub fn Form(props: &FormProps) -> Html {
-    let FormProps { text, review, texts, oninput, oncursor, onfile } = props;
+    let FormProps { text, review, texts, oninput, oncursor, onfile, removed } = props;
     let state = use_mut_ref(Typed::default);
     use_memo(text.clone(), |text| {
         if state.borrow().text != **text {
@@ -125,18 +134,23 @@ pub fn Form(props: &FormProps) -> Html {
             typed.outline.set(FIELDS[field].0, &typed.fields[field]);
         })
     };
-    let onedit = |place| changing(&state, &oninput, move |typed, edit| typed.edit(place, edit));
+    let onedit = |place| {
+        let removed = removed.clone();
+        changing(&state, &oninput, move |typed, edit| typed.edit(place, edit, &removed))
+    };
     let onadd = changing(&state, &oninput, |typed, new: Vec<Item>| {
         // After a choice from the list of our lessons, the next one is likely.
         let is_to_type = new.last().is_some_and(|item| item.kind != Kind::Ours);
         typed.focus = is_to_type.then(|| row::id(typed.outline.items.len(), "field"));
         typed.outline.items.extend(new);
     });
-    let onundo = changing(&state, &oninput, |typed, _| {
-        if let Some((place, item)) = typed.removed.take() {
+    let undone = removed.clone();
+    let onundo = changing(&state, &oninput, move |typed, _| {
+        let mut removed = undone.borrow_mut();
+        if let Some((place, item)) = removed.pop() {
             let place = place.min(typed.outline.items.len());
             typed.outline.items.insert(place, item);
-            typed.focus = Some(row::id(place, "remove"));
+            typed.focus = removed.is_empty().then(|| row::id(place, "remove"));
         }
     });
 
@@ -147,7 +161,7 @@ pub fn Form(props: &FormProps) -> Html {
     let course = review.course.as_deref();
     let kept = |item: &Item| course.filter(|_| item.kind == Kind::Ours)?.kept(&id_in(&item.text));
 
-    let Typed { outline, fields, removed, .. } = &*state.borrow();
+    let Typed { outline, fields, .. } = &*state.borrow();
     // The lines of an earlier text belong to other items.
     let problems = if review.text == *text { &review.problems[..] } else { &[] };
     let owner = |problem: &Problem| {
@@ -180,7 +194,7 @@ pub fn Form(props: &FormProps) -> Html {
                             kept={kept(item)} problems={of(Some(place))} onedit={onedit(place)} {oncursor} />
                     }
                 </ol>
-                if let Some((_, item)) = removed {
+                if let Some((_, item)) = removed.borrow().last() {
                     <p class="actions" role="status">
                         {format!("Removed: {}.", row::name(item, texts))}
                         <SmallButton id="course-undo" onclick={onundo}>{"Put it back"}</SmallButton>

@@ -12,8 +12,10 @@ use yew::prelude::*;
 use crate::lesson::FullLesson;
 use crate::lesson::course::{Course, link};
 use crate::lesson::handout::{self, Edition};
+use crate::lesson::sharing::StudentCopy;
 use crate::on_demand::{Part, part};
 use crate::player::site_address;
+use crate::player::storage::Document;
 use crate::ui::author::review::Review;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::files::file_name;
@@ -29,8 +31,10 @@ static WRITE: Part<Write> = part!(handout, Write, handout::lesson_at);
 /// Properties of [`Handout`].
 #[derive(Properties, PartialEq)]
 pub struct HandoutProps {
-    /// The text of the course.
-    pub text: AttrValue,
+    /// The course.
+    pub draft: Document,
+    /// Called when the handout has the course's link.
+    pub onoffer: Callback<()>,
     /// The last review.
     pub review: Rc<Review>,
 }
@@ -38,13 +42,22 @@ pub struct HandoutProps {
 /// The pane.
 #[component]
 pub fn Handout(props: &HandoutProps) -> Html {
-    let HandoutProps { text, review } = props;
-    let is_current = review.text == *text;
+    let HandoutProps { draft, onoffer, review } = props;
+    let is_current = *review.text == *draft.text;
     let course = review.course.clone().filter(|_| is_current && review.errors() == 0);
     let edition = use_state(|| Edition::Tasks);
     let (site, site_field) = use_site();
     let home = use_state(String::new);
-    let places = course.as_deref().map(|course| addresses(course, text, &site, home.trim()));
+    let copy = use_memo(course.clone(), |course| {
+        course.as_ref().map(|_| StudentCopy::of(&draft.identified()).text).unwrap_or_default()
+    });
+    let onoffer = onoffer.clone();
+    use_effect_with(course.is_some(), move |&has_link| {
+        if has_link {
+            onoffer.emit(());
+        }
+    });
+    let places = course.as_deref().map(|course| addresses(course, &copy, &site, home.trim()));
     let page = use_page(course.clone(), *edition, places.unwrap_or_default());
     let needs_home =
         course.as_ref().is_some_and(|it| (0..it.lessons.len()).any(|at| !has_page(it, at)));

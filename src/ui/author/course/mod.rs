@@ -5,5 +5,5 @@ mod form;
 mod handout;
 mod row;
 
-pub use self::form::Form;
+pub use self::form::{Form, Removed};
 pub use self::handout::Handout;

@@ -6,7 +6,7 @@ use crate::lesson::course::outline::{Item, Kind};
 use crate::lesson::course::{Texts, id_in};
 use crate::lesson::editions::Kept;
 use crate::lesson::review::Problem;
-use crate::ui::author::drafts::title_of;
+use crate::player::storage::title_of;
 use crate::ui::author::text_area::{cursor_line, select_line};
 use crate::ui::hooks::browser;
 

@@ -24,7 +24,7 @@ use super::{mount, set_title};
 use crate::on_demand::{Part, part};
 use crate::ui::components::button::SmallButton;
 use crate::ui::crash_screen;
-use crate::ui::hooks::browser;
+use crate::ui::hooks::{browser, history};
 
 /// The address of the page. The state of its entry in the history is the text of the assignment.
 pub const ADDRESS: &str = "#/grade";
@@ -41,9 +41,8 @@ pub async fn load_and_start() {
 }
 
 async fn start() {
-    let history = browser::window().and_then(|window| window.history().ok());
     let mut state = State::default();
-    if let Some(text) = history.and_then(|history| history.state().ok()?.as_string()) {
+    if let Some(text) = history::state().as_string() {
         state.assign(Assignment::open(text).await);
     }
     set_title("Grade hand-ins · Interleave");

@@ -1,5 +1,6 @@
 // CodeMirror for the code of a node. `mod.rs` calls this with JSON, and listens to the parent element:
-// `edit` follows each change by the user, `run` is Ctrl+Enter, and `refuse` a text that is too long.
+// `edit` follows each change by the user, or `replace` if the whole text was selected. `run` is
+// Ctrl+Enter, and `refuse` a text that is too long.
 
 import { acceptCompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from '@codemirror/commands';
@@ -84,8 +85,10 @@ function editing({ bodies, maxLength }, emit) {
       if (newDoc.length > maxLength) emit('refuse');
       return newDoc.length <= maxLength;
     }),
-    EditorView.updateListener.of(({ transactions }) => {
-      if (transactions.some((it) => it.docChanged && !it.annotation(Transaction.remote))) emit('edit');
+    EditorView.updateListener.of(({ transactions, startState: { doc, selection } }) => {
+      if (!transactions.some((it) => it.docChanged && !it.annotation(Transaction.remote))) return;
+      const isAllSelected = !selection.main.empty && selection.main.to - selection.main.from === doc.length;
+      emit(isAllSelected ? 'replace' : 'edit');
     }),
   ];
 }

@@ -88,7 +88,7 @@ fn Loaded(props: &EditorProps) -> Html {
 /// An open editor. Dropping it closes it.
 struct Handle {
     editor: JsValue,
-    _listeners: [EventListener; 3],
+    _listeners: [EventListener; 4],
 }
 
 impl Handle {
@@ -106,6 +106,7 @@ impl Handle {
         };
         let _listeners = [
             on("edit", |bench, editor| bench.edit(&browser::value(editor))),
+            on("replace", |bench, editor| bench.switch_to(&browser::value(editor))),
             on("run", |bench, _| _ = bench.run()),
             on("refuse", |bench, _| {
                 let why =

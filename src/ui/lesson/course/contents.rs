@@ -9,7 +9,7 @@ use crate::lesson::course::{Course, Section};
 use crate::lesson::hand_in;
 use crate::lesson::language::{Language, words};
 use crate::lesson::results::Results;
-use crate::ui::hooks::browser;
+use crate::ui::hooks::{browser, storage};
 use crate::ui::lesson::hand_in::HandIn;
 use crate::ui::lesson::replayed::use_replay;
 use crate::ui::lesson::speech::{fill, say};
@@ -42,8 +42,16 @@ pub fn Contents(props: &ContentsProps) -> Html {
 fn List(props: &ContentsProps) -> Html {
     let ContentsProps { course, last, hands_in, go } = props;
     let Course { title, author, language, lessons, sections, .. } = &**course;
-    let stored = || lessons.iter().map(|lesson| bookmark::results(lesson)).collect::<Vec<_>>();
-    let (results, name) = (use_state(stored), use_state(bookmark::name));
+    let (results, name) = (use_state(|| stored(course)), use_state(bookmark::name));
+    let watched = (course.clone(), results.setter(), name.setter());
+    use_effect_with(watched, |(course, results, name)| {
+        let (course, results, name) = (course.clone(), results.clone(), name.clone());
+        let listener = storage::watch(move || {
+            results.set(stored(&course));
+            name.set(bookmark::name());
+        });
+        move || drop(listener)
+    });
     use_effect_with((*last, *hands_in), |&(last, hands_in)| match last {
         _ if hands_in => browser::focus("hand-in-name"),
         Some(last) => browser::focus(&format!("lesson-{last}")),
@@ -111,12 +119,16 @@ fn List(props: &ContentsProps) -> Html {
                 }
             }
             if tasks > 0 {
-                <HandIn language={language.clone()} title={title.clone()} name={(*name).clone()}
+                <HandIn language={language.clone()} title={title.clone()} lessons={lessons.clone()} is_course=true name={(*name).clone()}
                     {score} {tasks} fragment={hand_in::of_course(course, &name, &results)}
                     is_open={*hands_in} {onname} {onclear} />
             }
         </main>
     }
+}
+
+fn stored(course: &Course) -> Vec<Results> {
+    course.lessons.iter().map(|lesson| bookmark::results(lesson)).collect()
 }
 
 /// Returns true if the reader has reached the end of a lesson, and has skipped no task.

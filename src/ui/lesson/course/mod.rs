@@ -17,7 +17,7 @@ use super::bookmark;
 use super::way::{Place, WAY, Way};
 use crate::lesson::FullLesson;
 use crate::lesson::course::Course;
-use crate::ui::hooks::browser;
+use crate::ui::hooks::{browser, history};
 
 /// The parameter of the address that names a lesson, from 1.
 const PARAMETER: &str = "lesson=";
@@ -76,14 +76,10 @@ fn addressed() -> Place {
 /// Goes to a place, and names it in the address.
 fn go(place: Place) {
     let is_draft = SHOWN.with_borrow(|it| it.as_ref().is_none_or(|it| it.course.id.is_empty()));
-    let history = browser::window().and_then(|window| window.history().ok());
-    if let Some(history) = history.filter(|_| !is_draft) {
-        let address = Some(address_of(place));
-        // The history of a frame belongs to its host. A frame without an address refuses both.
-        let _ = match browser::is_framed() {
-            true => history.replace_state_with_url(&JsValue::NULL, "", address.as_deref()),
-            false => history.push_state_with_url(&JsValue::NULL, "", address.as_deref()),
-        };
+    if !is_draft {
+        // The history of a frame belongs to its host.
+        let change = if browser::is_framed() { history::replace } else { history::push };
+        change(&address_of(place), &JsValue::NULL);
     }
     show(place, None);
 }

@@ -29,7 +29,7 @@ const EVERY_MS: f64 = 500.0;
 const ACTED_EVERY_MS: f64 = 100.0;
 /// The same while the run plays and only the position changes.
 const PLAYING_EVERY_MS: f64 = 2_000.0;
-/// The fragment of a run whose text is too long for a link, where the browser stores nothing.
+/// The fragment of a run whose text is only in the state of its entry.
 const TOO_LONG: &str = "#/";
 /// The key that marks an open page in the storage of its tab.
 const OPEN: &str = "interleave-open";
@@ -382,16 +382,19 @@ impl Store {
             Ok(shared) => (shared.fragment, None),
             Err(_) => {
                 let text = self.read(|run| run.text());
-                let number = storage::number_of(&text).or_else(|| {
-                    let number = storage::save(self.0.address.storage_id.get(), &text);
-                    self.0.address.storage_id.set(number);
+                let number = storage::number_of(&text).unwrap_or_else(|| {
+                    let own =
+                        Entry::read().text.filter(|_| self.0.address.storage_id.get().is_some());
+                    let number = storage::save(&self.scene().title, &text, own.as_deref());
+                    self.0.address.storage_id.set(Some(number));
                     number
                 });
-                (number.map_or(TOO_LONG.to_string(), storage::fragment), Some(text))
+                (storage::fragment(number), Some(text))
             }
         };
-        if !browser::is_framed() && (draft.is_some() || Entry::read().draft.is_some()) {
-            storage::save_draft(&fragment, draft.as_deref());
+        let last_draft = Entry::read().draft;
+        if !browser::is_framed() && (draft.is_some() || last_draft.is_some()) {
+            storage::save_draft(&fragment, draft.as_deref(), last_draft.as_deref());
         }
         let branches = self.read(|run| (links.store_branches)(run));
         Entry { text, draft, offered: false, branches }.write(&fragment);

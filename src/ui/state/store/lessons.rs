@@ -6,7 +6,7 @@ use super::{Command, Store};
 use crate::lesson::course::{self, is_course};
 use crate::lesson::link;
 use crate::lesson::read::is_lesson;
-use crate::ui::hooks::browser;
+use crate::ui::hooks::{browser, history};
 
 /// The address of the editor. A text as the state of its entry in the history is opened there.
 pub const EDITOR: &str = "#/write";
@@ -30,12 +30,10 @@ impl Store {
         }
 
         self.save_at_once();
-        if let Some(history) = browser::window().and_then(|window| window.history().ok()) {
-            // If the address holds a mangled link, Back must not lead there again.
-            let _ = match text == browser::fragment() {
-                true => history.replace_state_with_url(&state, "", Some(&address)),
-                false => history.push_state_with_url(&state, "", Some(&address)),
-            };
+        // If the address holds a mangled link, Back must not lead there again.
+        match text == browser::fragment() {
+            true => browser::replace_entry(&address, &state),
+            false => history::push(&(browser::base() + &address), &state),
         }
         browser::reload();
         true

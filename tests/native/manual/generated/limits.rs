@@ -296,7 +296,6 @@ fn lessons(t: &mut Tables) {
     t.count("events in a checked run", lesson::EVENTS_MAX);
     t.count("`runs` of a code task", lesson::code::RUNS_MAX);
     t.count("errors reported for one file", lesson::read::PROBLEMS_MAX);
-    t.count("drafts kept in the browser (the oldest draft is removed)", page::DRAFTS_MAX);
 }
 
 fn hand_ins(t: &mut Tables) {

@@ -1,0 +1,69 @@
+//! Brings back what a reader has played in a step of a lesson.
+
+use serde::{Deserialize, Serialize};
+
+use super::turns::Turns;
+use super::{Lab, Reader};
+use crate::run::stored;
+use crate::source;
+use interleave_model::types::Time;
+use interleave_scenario::link::Position;
+use interleave_sim::tree::Tree;
+
+/// A run with the reader's moves, at its moment.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Played {
+    /// The scenario with the reader's edits and actions.
+    pub text: String,
+    /// The same without those actions.
+    base: String,
+    /// The time, and the number of its events that have happened.
+    position: Option<(Time, Option<u32>)>,
+    turns: Turns,
+}
+
+impl Played {
+    pub fn from_json(json: &str) -> Option<Played> {
+        serde_json::from_str(json).ok()
+    }
+
+    pub fn to_json(&self) -> String {
+        serde_json::to_string(self).unwrap_or_default()
+    }
+
+    /// Returns true if only their moments differ.
+    pub fn has_moves_of(&self, other: &Played) -> bool {
+        self.text == other.text && self.turns == other.turns
+    }
+}
+
+impl Reader<'_> {
+    /// What the reader has played. `None` if that is still the step's own `scenario`, without a move.
+    pub fn played(&mut self, scenario: &str) -> Option<Played> {
+        let Lab { player, turns, .. } = &mut *self.0;
+        let text = player.text();
+        if !turns.has_moves() && text.trim() == scenario.trim() {
+            return None;
+        }
+        let position = player.position().map(|it| (it.at, it.events));
+        let base = player.source().scenario.document.to_string();
+        Some(Played { text, base, position, turns: turns.clone() })
+    }
+}
+
+impl Lab {
+    /// Puts such a run in place of that of the present step. A turn that was under way goes on.
+    pub(super) fn resume_played(&mut self, played: &Played) -> Option<()> {
+        let passage = self.player.passage()?.clone();
+        let opened = source::open_step(&played.base).ok()?;
+        let session = stored::start(&played.text, &opened.source.scenario)?;
+        self.player.replace(Tree::new(session), opened.source, false);
+        self.player.guide(passage);
+        if let Some((at, events)) = played.position {
+            self.player.seek_position(Position { at, events });
+        }
+        self.adapt_to_run();
+        self.turns = played.turns.resumed();
+        Some(())
+    }
+}

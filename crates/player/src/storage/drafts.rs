@@ -1,0 +1,76 @@
+//! The drafts of lessons and courses.
+
+use super::{Document, Kind};
+use interleave_lesson::course::outline::value_of;
+use interleave_lesson::course::{self, is_course};
+use interleave_lesson::read::{is_lesson, normalized, scalar};
+use interleave_lesson::{own, sharing};
+
+impl Document {
+    /// Begins a course or a lesson with its template.
+    pub fn blank(is_course: bool, now: u64) -> Document {
+        let template = if is_course { course::edition::template() } else { own::TEMPLATE.into() };
+        Document::copied(&template, now)
+    }
+
+    /// Begins a new lesson or course with the text of another.
+    pub fn copied(text: &str, now: u64) -> Document {
+        Document { begun: now, ..Document::default() }.edited(&normalized(text))
+    }
+
+    /// Begins a draft with a text that students may already have.
+    pub fn opened(text: &str, now: u64) -> Document {
+        Document::copied(text, now).with_pasted_text()
+    }
+
+    /// The same draft with another text. A course stays one while its text looks like neither.
+    pub fn edited(&self, text: &str) -> Document {
+        let is_course = is_course(text) || (self.is_course() && !is_lesson(text));
+        let kind = if is_course { Kind::Course } else { Kind::Lesson };
+        let title = title_of(text).unwrap_or_else(|| format!("Untitled {}", kind.name()));
+        let (begun, earlier) = (self.begun, self.earlier.clone());
+        Document { begun, earlier, ..Document::new(kind, &title, text) }
+    }
+
+    /// The same draft after all of its text was pasted. That text may be a correction of the last one,
+    /// or another that students already have.
+    pub fn with_pasted_text(mut self) -> Document {
+        self.earlier.truncate(1);
+        self.earlier.push(self.text.clone());
+        self
+    }
+
+    /// Returns true for a template that is neither edited nor shared, and so is no work.
+    pub fn is_blank(&self) -> bool {
+        self.is(&Document::blank(self.is_course(), self.begun))
+    }
+
+    pub fn is_course(&self) -> bool {
+        self.kind == Kind::Course
+    }
+
+    /// The author's file: its text with the ids of its lessons, and their earlier versions.
+    pub fn identified(&self) -> String {
+        sharing::identified(&self.text, &self.earlier, self.begun)
+    }
+
+    /// The same draft once the editor has shown its link, which fixes the ids of its lessons.
+    pub fn offered(&self) -> Document {
+        match self.earlier.len() {
+            0 => self.shared(),
+            1 => self.clone(),
+            _ => Document { earlier: vec![self.identified()], ..self.clone() },
+        }
+    }
+
+    /// The same draft once its author has copied that link, or has saved a file.
+    pub fn shared(&self) -> Document {
+        Document { earlier: vec![sharing::recorded(&self.identified())], ..self.clone() }
+    }
+}
+
+/// Returns the title in the front matter of a course or a lesson, even if the text has errors.
+pub fn title_of(text: &str) -> Option<String> {
+    let title = |line| value_of(line, course::TITLE).or_else(|| value_of(line, "title"));
+    text.lines().find_map(title).map(scalar).filter(|title| !title.is_empty())
+}

@@ -1,0 +1,103 @@
+//! The editor's draft: how it changes, and how it is saved.
+//!
+//! It is the state of the tab's entry in the history, so a reload restores it even where the browser
+//! stores nothing. The storage has the drafts of all tabs.
+
+use super::files;
+use crate::lesson::course::is_course;
+use crate::lesson::course::outline::{Item, Kind, Outline};
+use crate::lesson::read::{is_lesson, normalized};
+use crate::player::storage::{Document, is_rewrite};
+use crate::ui::hooks::{browser, history, storage};
+use crate::ui::state::store::lessons::{COURSE_EDITOR, EDITOR};
+
+/// What the author does.
+pub enum Change {
+    /// Opens another draft. The present one stays among the earlier ones.
+    Open(Document),
+    /// Types, and so gets this text. The flag says whether the whole text was selected.
+    Type(String, bool),
+    /// Edits a course in its form, and so gets this text.
+    Arrange(String),
+    /// Adds a lesson to a course.
+    Add(String),
+    /// Shares the draft, which the function notes in it.
+    Share(fn(&Document) -> Document),
+}
+
+impl Change {
+    /// Opens the text of a file. With `joins`, a lesson is added to the present course instead.
+    pub fn of_file(text: String, joins: bool) -> Result<Change, String> {
+        match () {
+            () if !joins || is_course(&text) => {
+                Ok(Change::Open(Document::opened(&text, storage::now())))
+            }
+            () if is_lesson(&text) => Ok(Change::Add(normalized(&text))),
+            () => Err("this is neither a lesson nor a course".to_string()),
+        }
+    }
+
+    /// Saves and returns the next draft. The flag is true if the old one stays beside it.
+    pub fn apply(self, old: &Document) -> (Document, bool) {
+        let (new, keeps_old) = match self {
+            Change::Open(new) => return (open(new), true),
+            // A link in place of the whole text opens what it carries.
+            Change::Type(text, _) if let Some(Ok(markdown)) = files::unpack(&text) => {
+                return (open(Document::opened(&markdown, storage::now())), true);
+            }
+            Change::Type(text, is_all) => {
+                let is_other = is_rewrite(&old.text, &text);
+                let begun = if is_other { storage::now() } else { old.begun };
+                let new = Document { begun, ..old.edited(&text) };
+                (if is_all { new.with_pasted_text() } else { new }, is_other)
+            }
+            Change::Arrange(text) => (old.edited(&text), false),
+            Change::Add(lesson) => {
+                let mut outline = Outline::read(&old.text, &mut Vec::new());
+                outline.items.push(Item::new(Kind::Own, &lesson));
+                (old.edited(&outline.write()), false)
+            }
+            Change::Share(note) => (note(old), false),
+        };
+        save(&new, Some(old).filter(|_| !keeps_old));
+        (new, keeps_old)
+    }
+}
+
+/// The draft that this tab had before a reload, or a text that another page has left for the editor.
+pub fn of_tab() -> Option<Document> {
+    let state = history::state().as_string()?;
+    let Some(draft) = Document::of_entry(&state) else {
+        return Some(open(Document::opened(&state, storage::now())));
+    };
+    if !draft.is_blank() {
+        storage::write(|keeper| keeper.restore(&draft));
+    }
+    Some(draft)
+}
+
+/// Makes a text the draft of this tab. If an earlier draft has that text, it continues.
+fn open(new: Document) -> Document {
+    if new.is_blank() {
+        show_in_tab(&new);
+        return new;
+    }
+    let drafts = storage::read(|keeper| keeper.documents(&new.kind));
+    let known =
+        drafts.iter().find(|it| it.is(&new)).or(drafts.iter().find(|it| it.text == new.text));
+    let draft = known.cloned().unwrap_or(new);
+    save(&draft, None);
+    draft
+}
+
+/// Saves a draft in the tab's history and in the storage, in place of the one that it continues.
+fn save(draft: &Document, continued: Option<&Document>) {
+    show_in_tab(&Document { saved_at: storage::now(), ..draft.clone() });
+    storage::write(|keeper| keeper.save(draft, continued));
+}
+
+/// Makes a reload of this tab return to a draft.
+pub fn show_in_tab(draft: &Document) {
+    let address = if draft.is_course() { COURSE_EDITOR } else { EDITOR };
+    browser::replace_entry(address, &serde_json::to_string(draft).unwrap_or_default().into());
+}

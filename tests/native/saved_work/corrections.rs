@@ -1,0 +1,247 @@
+//! A lecturer corrects a lesson that students already have.
+
+use std::rc::Rc;
+
+use interleave::check::turns::finish;
+use interleave::lesson::course::{self, Course};
+use interleave::lesson::gradebook::Gradebook;
+use interleave::lesson::inbox::Delivery;
+use interleave::lesson::sharing::StudentCopy;
+use interleave::lesson::suspend::State;
+use interleave::lesson::{FullLesson, hand_in, library, own};
+use interleave::player::storage::Document;
+
+use super::{Browser, LESSON, edited, lesson};
+use crate::homework::{perfect, rewritten};
+
+const CHOICES: &str = "choice: They keep their leader | all.current_term = 1
+choice: They start an election | all.current_term > 1
+why not: Their timeouts are longer than the pause.
+";
+
+/// Edits that leave both tasks as they are.
+const WORDING: [(&str, &str); 13] = [
+    ("have elected", "have chosen"),
+    ("minutes: 3", "minutes: 4"),
+    ("title: Two leaders", "title: Split brain"),
+    ("## One leader", "## A pause"),
+    ("## A second one", "## Between\nText.\n\n## Another one"),
+    ("the followers do", "the other servers do"),
+    ("keep their leader", "keep the leader"),
+    (
+        CHOICES,
+        "choice: They elect | all.current_term > 1\nchoice: They wait | all.current_term = 1\n",
+    ),
+    ("Get two leaders", "Make two leaders"),
+    ("try: Wait a second |", "try: wait a second |"),
+    ("seed 1", "seed 1 # a calm run\ntitle \"A pause\"\nsay 1s \"It pauses.\""),
+    ("done when: count leader = 2", "done when:  count leader = 2  # at once"),
+    ("hint: The old", "hint: Think.\nhint: The old"),
+];
+
+/// Edits that change a task, each with the steps that open again.
+const SUBSTANCE: [(&str, &str, &[usize]); 6] = [
+    ("seed 1", "seed 2", &[0, 1]),
+    ("done when: count leader = 2", "done when: count leader > 1", &[1]),
+    ("hint: The old", "without: pause\nhint: The old", &[1]),
+    ("wait 1s", "wait 2s", &[1]),
+    ("all.current_term = 1", "all.current_term < 2", &[0]),
+    (
+        CHOICES,
+        "choice: They keep their leader | all.current_term > 1\n\
+         choice: They start an election | all.current_term = 1\n",
+        &[0],
+    ),
+];
+
+/// What the author keeps and what students get when the editor shares a draft.
+fn share(draft: &mut Document) -> (String, StudentCopy) {
+    let copy = StudentCopy::of(&draft.identified());
+    *draft = draft.shared();
+    (draft.identified(), copy)
+}
+
+fn grade(lessons: &[Rc<FullLesson>], links: &[String]) -> Vec<(Option<usize>, String)> {
+    let mut book = Gradebook::new(lessons).expect("tasks");
+    links.iter().for_each(|link| book.receive(Delivery::of_link(link.clone())));
+    while book.step() {}
+    (0..links.len()).map(|row| (book.rows()[row].score(), book.remark(row))).collect()
+}
+
+fn link(lesson: &FullLesson, name: &str) -> String {
+    hand_in::of_lesson(lesson, &perfect(lesson, name)).expect("a link")
+}
+
+/// The two versions as students get them and the newest file, by the editor and by the command line.
+fn both_ways(old: &str, new: &str) -> [(StudentCopy, StudentCopy, String); 2] {
+    let (mut draft, corrected) = (Document::copied(LESSON, 7), edited(LESSON, old, new));
+    let (_, first) = share(&mut draft);
+    let (file, second) = share(&mut draft.edited(&corrected));
+    [(first, second, file), (StudentCopy::of(LESSON), StudentCopy::of(&corrected), corrected)]
+}
+
+#[test]
+fn a_correction_of_wording_keeps_saved_results_and_hand_ins() {
+    for (old, new) in WORDING {
+        for (first, second, file) in both_ways(old, new) {
+            assert_eq!(second.warnings(), [""; 0], "{new}");
+            let (browser, first, second) =
+                (Browser::default(), lesson(&first.text), lesson(&second.text));
+            browser.solve(&first);
+            let (results, reopened) = browser.visit(&second);
+            assert_eq!((results.score(), results.finished, reopened), (2, true, vec![]), "{new}");
+
+            let carried = hand_in::of_lesson(&second, &results).expect("a link");
+            let rows = grade(&[lesson(&file)], &[link(&first, "Bo"), link(&second, "Cy"), carried]);
+            assert_eq!(rows, vec![(Some(2), String::new()); 3], "{new}");
+        }
+    }
+}
+
+#[test]
+fn tasks_keep_their_results_in_another_order() {
+    let timed = edited(LESSON, "```exercise", "```stage\nat: 1.2s\n```\n\n```exercise");
+    let (head, steps) = timed.split_once("## One leader").expect("a step");
+    let (first, second) = steps.split_once("## A second one").expect("a step");
+    let swapped = lesson(&format!("{head}## A second one{second}\n## One leader{first}"));
+    let browser = Browser::default();
+    browser.solve(&lesson(LESSON));
+    assert_eq!(browser.visit(&swapped).0.score(), 2);
+    assert_eq!(grade(&[swapped], &[link(&lesson(LESSON), "")]), [(Some(2), String::new())]);
+}
+
+#[test]
+fn only_a_changed_task_opens_again_and_the_editor_names_it() {
+    for (old, new, steps) in SUBSTANCE {
+        let [(first, second, file), _] = both_ways(old, new);
+        let titles = Vec::from_iter(steps.iter().map(|step| ["One leader", "A second one"][*step]));
+        assert_eq!(second.changed, titles, "{new}");
+
+        let (browser, first, second) =
+            (Browser::default(), lesson(&first.text), lesson(&second.text));
+        browser.solve(&first);
+        let (results, reopened) = browser.visit(&second);
+        assert_eq!((results.answered(), &*reopened), (2 - steps.len(), steps), "{new}");
+        assert_eq!(browser.visit(&first).0.score(), 2, "{new}");
+
+        let (score, remark) = grade(&[lesson(&file)], &[link(&first, "")]).remove(0);
+        assert_eq!(score, Some(2 - steps.len()), "{new}");
+        assert!(
+            titles.iter().all(|it| remark.contains(&format!("“{it}” has changed"))),
+            "{remark}"
+        );
+    }
+}
+
+#[test]
+fn a_wrong_answer_stays_wrong_when_the_choices_are_reworded_and_reordered() {
+    let (old, new) = WORDING[7];
+    let (first, second) = (lesson(LESSON), lesson(&edited(LESSON, old, new)));
+    let mut results = perfect(&first, "");
+    results.records[0].answer = Some(1);
+    let handed_in = hand_in::of_lesson(&first, &results).expect("a link");
+    assert_eq!(grade(&[second], &[handed_in])[0].0, Some(1));
+}
+
+#[test]
+fn results_of_a_release_follow_a_correction_in_the_editor() {
+    let text = include_str!("../../releases/homework/lesson.md");
+    let corrected =
+        WORDING[2..7].iter().fold(text.to_string(), |text, (old, new)| edited(&text, old, new));
+
+    // The lecturer's browser has the draft, or she opens the file.
+    let stored = Browser::released("homework/storage.json").tab().all_documents().remove(0);
+    for draft in [stored, Document::opened(text, 1)] {
+        let (file, copy) = share(&mut draft.edited(&corrected));
+        let (results, reopened) =
+            Browser::released("homework/storage.json").visit(&lesson(&copy.text));
+        assert_eq!((results.score(), results.answered(), reopened), (1, 2, vec![]));
+
+        let handed_in = include_str!("../../releases/homework/hand-ins.txt").to_string();
+        let handed_in = [handed_in];
+        assert_eq!(grade(&[lesson(&file)], &handed_in), grade(&[lesson(text)], &handed_in));
+    }
+}
+
+fn course(text: &str) -> Course {
+    course::read(text, library::TEXTS).unwrap_or_else(|errors| panic!("{}", errors[0]))
+}
+
+#[test]
+fn a_course_keeps_its_results_through_new_titles_and_corrections() {
+    let other = LESSON.replace("Two leaders", "Again").replace("seed 1", "seed 3");
+    let text =
+        format!("---\ncourse: Term\n---\n\n````lesson\n{LESSON}````\n\n````lesson\n{other}````\n");
+    let corrected = [("course: Term", "course: Spring"), WORDING[2], WORDING[5], WORDING[7]];
+    let corrected = corrected.iter().fold(text.clone(), |text, (old, new)| edited(&text, old, new));
+
+    let (file, copy) = share(&mut Document::opened(&text, 1).edited(&corrected));
+    for (file, students, is_released) in
+        [(&file, &copy.text, true), (&corrected, &corrected, false)]
+    {
+        let (browser, first, second) = (Browser::default(), course(&text), course(students));
+        let results = Vec::from_iter(first.lessons.iter().map(|lesson| browser.solve(lesson)));
+        let carried = Vec::from_iter(second.lessons.iter().map(|lesson| browser.visit(lesson).0));
+        assert!(carried.iter().all(|results| results.finished && results.score() == 2));
+
+        let mut early = hand_in::of_course(&first, "Bo", &results).expect("a link");
+        if is_released {
+            // Its records had seven fields.
+            early = rewritten(&early, |json| {
+                let lessons = json["lessons"].as_array_mut().expect("lessons").iter_mut();
+                let records = lessons.flat_map(|it| it[3].as_array_mut().expect("records"));
+                records.for_each(|record| record.as_array_mut().expect("fields").truncate(7));
+            });
+        }
+        let late = hand_in::of_course(&second, "Cy", &carried).expect("a link");
+        assert_eq!(grade(&course(file).lessons, &[early, late]), vec![(Some(4), String::new()); 2]);
+    }
+}
+
+#[test]
+fn a_scorm_attempt_follows_a_corrected_package() {
+    let (mut draft, mut text) = (Document::copied(LESSON, 1), LESSON.to_string());
+    let first = lesson(&share(&mut draft).1.text);
+    let mut attempt = State::new(std::slice::from_ref(&first));
+    attempt.update(0, &perfect(&first, ""));
+    let (data, _) = attempt.suspend().expect("room");
+
+    for (old, new) in &WORDING[2..7] {
+        text = edited(&text, old, new);
+        draft = draft.edited(&text);
+        let next = lesson(&share(&mut draft).1.text);
+        let (mut resumed, lost) = State::resume(&[next], &data).expect("an attempt");
+        finish(resumed.lessons[0].replay());
+        assert_eq!((resumed.score(), lost), (Some(100), 0), "{new}");
+    }
+}
+
+#[test]
+fn new_lessons_and_rewritten_files_are_not_taken_for_corrections() {
+    let (file, first) = share(&mut Document::copied(LESSON, 1));
+    let twin = share(&mut Document::copied(&LESSON.replace("Two leaders", "Twin"), 2)).1;
+    let rewritten = file.replace("Two leaders", "Next week").replace("seed 1", "seed 3");
+    let rewritten = share(&mut Document::opened(&file, 3).edited(&rewritten)).1;
+
+    let browser = Browser::default();
+    let first = lesson(&first.text);
+    browser.solve(&first);
+    for other in [&twin, &rewritten] {
+        let (results, reopened) = browser.visit(&lesson(&other.text));
+        assert_eq!((results.answered(), results.finished, reopened), (0, false, vec![]));
+    }
+    let (score, remark) = grade(&[lesson(&rewritten.text)], &[link(&first, "")]).remove(0);
+    assert!(score.is_none() && remark.contains("another lesson"), "{remark}");
+}
+
+/// Files and results store these, so they must never change.
+#[test]
+fn the_keys_of_tasks_stay_the_same() {
+    let version = lesson(LESSON).version();
+    assert_eq!(version.to_string(), "16a8fd6003b4ac7d 0:cec493c617:7f104038:39f8751b 1:6c366d04bd");
+    assert_eq!(version.to_string().parse(), Ok(version));
+    for line in ["shared: 2", "id: week 1", "id: a.b"] {
+        let error = own::read_full(&edited(LESSON, "minutes: 3", line)).expect_err(line);
+        assert_eq!(error.line, 7);
+    }
+}

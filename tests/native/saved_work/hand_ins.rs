@@ -1,0 +1,83 @@
+//! Every mark is earned, and every row says who has sent it.
+
+use interleave::lesson::hand_in;
+
+use super::{LESSON, lesson};
+use crate::homework::perfect;
+use crate::scenario_cli::{interleave_with, out};
+
+/// Grades a file of `tests/data/homework`, or else a text. Returns score, remark and identity.
+fn grade(lesson: &str, file: &str, text: &str) -> Vec<[String; 3]> {
+    let path = |name: &str| match name.contains('.') {
+        true => format!("{}/tests/data/homework/{name}", env!("CARGO_MANIFEST_DIR")),
+        false => name.to_string(),
+    };
+    let table = out(&interleave_with(&["grade", &path(lesson), &path(file)], text.as_bytes()));
+    let mut reader = csv::Reader::from_reader(table.trim_start_matches('\u{feff}').as_bytes());
+    let headers = reader.headers().expect("a header").clone();
+    let columns =
+        ["score", "remark", "identity"].map(|name| headers.iter().position(|it| it == name));
+    let rows = reader.into_records().map(|row| row.expect("a row"));
+    rows.map(|row| columns.map(|at| at.map_or("", |at| &row[at]).to_string())).collect()
+}
+
+fn link(name: &str) -> String {
+    let lesson = lesson(LESSON);
+    hand_in::of_lesson(&lesson, &perfect(&lesson, name)).expect("a link")
+}
+
+#[test]
+fn an_older_revision_earns_no_mark_for_code_that_fails() {
+    let [[score, remark, _]] = &grade("build-a-server", "handin-old-revision-code.txt", "")[..]
+    else {
+        panic!("expected one row");
+    };
+    assert_eq!(score, "0");
+    assert_eq!(
+        remark.matches("the link claims the point, but the code fails").count(),
+        2,
+        "{remark}"
+    );
+}
+
+#[test]
+fn a_table_with_a_column_for_each_student_says_that_each_needs_a_row() {
+    let rows = grade("two-leaders.md", "handin-columns.csv", "");
+    assert_eq!(rows.len(), 3);
+    for [_, remark, identity] in rows {
+        assert!(identity.is_empty() && remark.contains("each student needs a row"), "{remark}");
+    }
+}
+
+#[test]
+fn the_ids_of_canvas_have_any_length() {
+    let rows = grade("two-leaders.md", "handin-canvas-short-id.zip", "");
+    assert_eq!(Vec::from_iter(rows.iter().map(|row| &row[2])), ["onestudent_14", "twostudent_15"]);
+}
+
+#[test]
+fn a_second_hand_in_and_another_name_get_remarks() {
+    let mails = [
+        ("Ada Lovelace <ada@example.org>", "Ada Lovelace"),
+        ("ADA@example.org", "Ada"),
+        ("Bob Stone <bob@example.org>", "Carol Reed"),
+        ("Bob Stone <stone@example.org>", "Bob"),
+    ];
+    let mail = |(from, name)| {
+        format!(
+            "From a Tue Jan  5 10:00:00 2027\nFrom: {from}\nSubject: Sheet 1\n\n{}\n\n",
+            link(name)
+        )
+    };
+    let rows = grade("two-leaders.md", "-", &mails.map(mail).concat());
+    let (twice, other) =
+        ("the same sender is in 2 rows", "the link is signed with another name, “Carol Reed”");
+    assert_eq!(Vec::from_iter(rows.iter().map(|row| &row[1])), [twice, twice, other, ""]);
+}
+
+#[test]
+fn a_row_without_a_sender_among_others_says_so() {
+    let table = format!("Name,Link\nAda,{}\n,{}\n", link("Ada"), link("Bob"));
+    let rows = grade("two-leaders.md", "-", &table);
+    assert_eq!(Vec::from_iter(rows.iter().map(|row| &row[1])), ["", "the sender is unknown"]);
+}
