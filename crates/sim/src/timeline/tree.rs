@@ -5,9 +5,6 @@ use std::rc::Rc;
 use crate::contract::session::Session;
 use crate::description::action::Action;
 
-/// How many branches are kept. The oldest one without children that is not current is removed first.
-pub const MAX_BRANCHES: usize = 64;
-
 /// A run with all its branches. There is always a current one.
 pub struct Tree {
     branches: Vec<Branch>,
@@ -90,7 +87,6 @@ impl Tree {
         let later: Vec<Branch> = later.cloned().collect();
         kept.branches.extend(later);
         kept.next = kept.next.max(self.next);
-        kept.prune();
         std::mem::replace(self, kept)
     }
 
@@ -142,7 +138,7 @@ impl Tree {
     /// nothing changes.
     pub fn act(&mut self, action: Action) -> Result<bool, String> {
         self.session().check_action(&action)?;
-        if !self.session().ahead() {
+        if !has_future(self.session()) {
             self.session_mut().act(action)?;
             return Ok(false);
         }
@@ -156,7 +152,6 @@ impl Tree {
         let parent = Some((self.current, step));
         self.branches.push(Branch { id, parent, beside, session: session.into() });
         self.current = id;
-        self.prune();
         Ok(true)
     }
 
@@ -164,20 +159,13 @@ impl Tree {
         let found = self.branches.iter().position(|branch| branch.id == self.current);
         found.expect("the current branch exists")
     }
+}
 
-    fn prune(&mut self) {
-        while self.branches.len() > MAX_BRANCHES {
-            let is_parent = |id| {
-                self.branches.iter().any(|other| other.parent.is_some_and(|(from, _)| from == id))
-            };
-            let leaf = self
-                .branches
-                .iter()
-                .position(|branch| branch.id != self.current && !is_parent(branch.id));
-            match leaf {
-                Some(place) => drop(self.branches.remove(place)),
-                None => return,
-            }
-        }
-    }
+/// Returns true if an action would discard later events, or later actions of the user. A run that
+/// was just opened again has such actions before it has computed their events.
+fn has_future(run: &dyn Session) -> bool {
+    let has_later_action = |run: &dyn Session| {
+        run.setup().script.iter().any(|it| it.recorded && it.moment.at > run.now())
+    };
+    run.ahead() || has_later_action(run) || run.beside().is_some_and(has_later_action)
 }

@@ -128,7 +128,6 @@ fn runs(t: &mut Tables) {
     t.area("Runs and exports", "");
     t.count("events in `run` and `check` (the run then stops)", scenario::MAX_EVENTS);
     t.count("messages in flight (further messages are lost)", sim::core::MAX_IN_FLIGHT);
-    t.count("branches of a run (the oldest unused branch is removed)", sim::tree::MAX_BRANCHES);
     t.row("memory for all runs in the browser", on_target(memory::BUDGET, 32));
     t.row("memory for all runs on a 64-bit command line", on_target(memory::BUDGET, 64));
     t.count("requests and commands in an exhaustive search", schedules::MAX_REQUESTS);
