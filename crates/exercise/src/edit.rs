@@ -67,6 +67,19 @@ impl Edit {
         }
         Ok(new)
     }
+
+    /// Says how many questions the edit has removed together with their subjects, if any.
+    pub fn dropped_questions(&self, old: &FullScenario, new: &FullScenario) -> Option<String> {
+        if !matches!(self, Edit::Fill(_) | Edit::Clear | Edit::Draw(Stroke::Erase(_))) {
+            return None;
+        }
+        let count = |scenario: &FullScenario| scenario.asked.as_ref().map_or(0, Vec::len);
+        match count(old).saturating_sub(count(new)) {
+            0 => None,
+            1 => Some("This change also removed a question.".to_string()),
+            count => Some(format!("This change also removed {count} questions.")),
+        }
+    }
 }
 
 fn read(text: &str) -> Result<FullScenario, String> {
@@ -128,7 +141,7 @@ fn fill(text: &mut Text<'_>, values: &[(Key, String)]) -> Result<(), String> {
         let before = text.old.names().servers;
         let removed = count.and_then(|count| count.parse().ok()).unwrap_or(before)..before;
         events.extend(removed.map(|process| (NodeId(process), "")));
-        diagram.retype(&events, messages)?;
+        text.rename_in_questions("EVENT", &diagram.retype(&events, messages)?);
         diagram.write(text)?;
     }
     if let Some(count) = count {

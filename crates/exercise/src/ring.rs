@@ -86,10 +86,24 @@ pub(crate) fn set_keys(text: &mut Text<'_>, typed: &str) {
         Ok(position) => format!("k{position}={position}"),
         Err(_) => key.to_string(),
     };
+    let new = items(&typed).map(named).collect::<Vec<_>>().join(" ");
+    text.rename_in_questions("KEY", &renamed_keys(&keys(text.old), &new));
     text.remove(&|words| matches!(words, ["given", _, "keys", ..]));
-    text.set_given(NodeId(0), "keys", &items(&typed).map(named).collect::<Vec<_>>().join(" "));
+    text.set_given(NodeId(0), "keys", &new);
     // Without given keys, the engine would make up some.
     text.set_setting("keys", if typed.is_empty() { "0" } else { "" });
+}
+
+/// Returns each name that is gone, with the name that has taken its position.
+fn renamed_keys(old: &str, new: &str) -> Vec<(String, String)> {
+    let [old, new] =
+        [old, new].map(|keys| Vec::from_iter(items(keys).filter_map(|key| key.split_once('='))));
+    let gone = old.iter().filter(|(name, _)| new.iter().all(|(other, _)| other != name));
+    let renamed = gone.filter_map(|key| {
+        let (name, _) = new.iter().find(|other| other.1 == key.1 && !old.contains(other))?;
+        Some((key.0.to_string(), name.to_string()))
+    });
+    renamed.collect()
 }
 
 pub(crate) fn add_key(text: &mut Text<'_>) -> Result<(), String> {

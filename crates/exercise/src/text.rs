@@ -52,9 +52,27 @@ impl<'a> Text<'a> {
     pub fn rename(&mut self, node: NodeId, name: &str) {
         self.set_given(node, "name", "");
         if let Some(old) = self.old.setup.name_of(node) {
-            while self.replace_unknown(&old, &self.old.names().name(node)) {}
+            let id = self.old.names().name(node);
+            while self.replace_unknown(&old, &id) {}
+            self.change_arguments(&|kind, word| {
+                // An event may be given as its process and its number: `P.2`.
+                let (name, number) = match kind {
+                    "SERVER" | "ACCEPTOR" => (word, ""),
+                    "EVENT" => word.split_at(word.rfind('.')?),
+                    _ => return None,
+                };
+                region::same_name(name, &old).then(|| format!("{id}{number}"))
+            });
         }
         self.set_given(node, "name", name);
+    }
+
+    /// Lets the questions follow renamed arguments of one kind, given as each old name with its new one.
+    pub fn rename_in_questions(&mut self, kind: &str, renamed: &[(String, String)]) {
+        self.change_arguments(&|own, word| {
+            let (_, new) = renamed.iter().find(|(old, new)| old == word && old != new)?;
+            (own == kind).then(|| new.clone())
+        });
     }
 
     /// Removes what is given to a node, and the questions about it.
@@ -108,6 +126,40 @@ impl<'a> Text<'a> {
 
     fn change(&mut self, change: &dyn Fn(&Document) -> Document) {
         self.lines = change(&Document::parse(&self.written())).lines().to_vec();
+    }
+
+    /// Replaces arguments of the questions in `ask` and `expect` lines. `change` gets the kind of each
+    /// argument, such as `EVENT`, and its word.
+    fn change_arguments(&mut self, change: &dyn Fn(&str, &str) -> Option<String>) {
+        let questions = (self.old.entry.questions)();
+        let changed = |line: &str| {
+            let lexed = lex(line);
+            let words = Vec::from_iter(lexed.tokens.iter().map(|it| &*it.text));
+            let id = match *words.first()? {
+                "ask" => 1,
+                "expect" => words.iter().position(|word| *word == "answer")? + 1,
+                _ => return None,
+            };
+            let question = questions.iter().find(|it| words.get(id) == Some(&it.id))?;
+            let repeated = question.args.last().and_then(|kind| kind.strip_suffix('…'));
+            let kinds = question.args.iter().map(|kind| kind.trim_end_matches('…'));
+            let kinds = kinds.chain(repeated.into_iter().cycle());
+            let mut new = Vec::from_iter(words.iter().map(|word| word.to_string()));
+            for (word, kind) in new[id + 1..].iter_mut().zip(kinds) {
+                if let Some(renamed) = change(kind, word) {
+                    *word = renamed;
+                }
+            }
+            (new != words).then(|| {
+                let new = new.iter().map(|word| bare_or_quoted(word).to_string());
+                Vec::from_iter(new.chain(lexed.comment.map(str::to_string))).join(" ")
+            })
+        };
+        for line in &mut self.lines {
+            if let Some(new) = changed(line) {
+                *line = new;
+            }
+        }
     }
 
     /// Returns the word of a `given` line about that node.

@@ -1,6 +1,6 @@
 //! Diagrams of events, and questions on paper.
 
-use super::{Exercise, answer, given};
+use super::{Exercise, answer, fill, given};
 use interleave::draw::{Theme, svg};
 use interleave::types::NodeId;
 use interleave_exercise::diagram::{Spot, Stroke};
@@ -118,6 +118,32 @@ fn messages_follow_renamed_and_inserted_events() {
     assert_eq!(clocks.set(given(2, "events"), "x y").answer("path b g"), "b x y g");
     assert_eq!(clocks.set(given(2, "events"), "w x y").answer("path b g"), "b x y g");
     assert_eq!(clocks.set(Key::Messages, "b>x b>g").answer("path b g"), "b g");
+}
+
+#[test]
+fn questions_and_cuts_follow_renamed_events() {
+    let expectation = "expect at end answer order a d = before # mine\n";
+    let mut clocks = Exercise::of(&(example().text() + expectation));
+    clocks.ask(&["order b g", "lamport P.2"]);
+    clocks.edit(Edit::Draw(Stroke::Cut(vec![spot(1, 1), spot(2, 3)])));
+    // Some new names are the old names of other events.
+    clocks.set(given(1, "events"), "b c x").set(given(2, "events"), "y z");
+    assert_eq!(clocks.questions(), ["order c g", "lamport P.2", "cut b y"]);
+    assert!(clocks.text().contains("answer order b y = before # mine\n"), "{}", clocks.text());
+    assert_eq!(clocks.set(given(1, "name"), "Alice").questions()[1], "lamport n1.2");
+    assert_eq!(clocks.answer("lamport n1.2"), "2");
+}
+
+#[test]
+fn an_edit_reports_the_questions_that_went_with_their_events() {
+    let mut clocks = example();
+    clocks.ask(&["order b g", "vector g", "lamport a"]);
+    let report = |edit: Edit| edit.dropped_questions(&clocks.0, &edit.apply(&clocks.0).unwrap());
+    let removed = |what| Some(format!("This change also removed {what}."));
+    assert_eq!(report(Edit::Draw(Stroke::Erase(spot(1, 1)))), removed("a question"));
+    assert_eq!(report(fill(Key::Setting("nodes"), "2")), removed("2 questions"));
+    assert_eq!(report(fill(given(3, "events"), "x y")), None);
+    assert_eq!(report(Edit::Forget(vec!["vector".into(), "g".into()])), None);
 }
 
 #[test]

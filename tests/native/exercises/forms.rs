@@ -68,6 +68,18 @@ fn set_up_keeps_an_own_text_and_replaces_a_story() {
 }
 
 #[test]
+fn questions_follow_renamed_servers_and_keys() {
+    let mut ring = Exercise::new("consistent_hashing");
+    ring.set(Key::Keys, "k1=10 B=77").ask(&["keys B", "owner B", "copies k1"]);
+    ring.set(given(2, "name"), "Berlin").set(Key::Keys, "apple=10 B=80");
+    assert_eq!(ring.questions(), ["owners", "keys n2", "owner B", "copies apple"]);
+
+    let mut paxos = Exercise::new("paxos");
+    paxos.ask(&["must_propose X Z"]).set(given(5, "name"), "W");
+    assert_eq!(paxos.questions().last().unwrap(), "must_propose X n5");
+}
+
+#[test]
 fn impossible_states_are_refused_with_the_reason() {
     let raft = Exercise::new("raft");
     raft.assert_refuses(given(1, "log"), "2 1", "never decrease");

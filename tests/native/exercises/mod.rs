@@ -53,6 +53,17 @@ impl Exercise {
         answer(&*self.run(), question)
     }
 
+    fn ask(&mut self, questions: &[&str]) -> &mut Exercise {
+        for question in questions {
+            self.edit(Edit::Ask(question.to_string()));
+        }
+        self
+    }
+
+    fn questions(&self) -> Vec<String> {
+        self.0.asked.iter().flatten().map(|words| words.join(" ")).collect()
+    }
+
     fn text(&self) -> String {
         self.0.document.to_string()
     }

@@ -25,12 +25,13 @@ impl Diagram {
         self.events.iter().filter_map(arrow).collect::<Vec<_>>().join(" ")
     }
 
-    /// Replaces the events of some processes, and perhaps all messages.
+    /// Replaces the events of some processes, and perhaps all messages. Returns each old name of a
+    /// renamed event with its new one.
     pub(crate) fn retype(
         &mut self,
         lines: &[(NodeId, &str)],
         messages: Option<&str>,
-    ) -> Result<(), String> {
+    ) -> Result<Vec<(String, String)>, String> {
         let (old, mut renamed) = (self.clone(), Vec::new());
         for &(process, typed) in lines {
             renamed.extend(self.set_line(process, typed)?);
@@ -42,7 +43,7 @@ impl Diagram {
         }
         self.events.iter_mut().for_each(|event| event.sender = None);
         if let Some(typed) = messages {
-            return self.add_messages(typed);
+            return self.add_messages(typed).map(|()| renamed);
         }
         let now = |name: &String| {
             renamed.iter().find(|it| it.0 == *name).map_or(name, |it| &it.1).clone()
@@ -56,7 +57,7 @@ impl Diagram {
                 self.connect(&from, &to)?;
             }
         }
-        Ok(())
+        Ok(renamed)
     }
 
     /// As many names as before rename the events, unless they are the same in another order.
