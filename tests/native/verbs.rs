@@ -161,15 +161,15 @@ fn the_crack_of_a_split_has_its_button_and_stays_off_the_keys() {
 fn stored_branches_open_with_their_labels_texts_and_positions() {
     for head in ["raft nodes=3", "raft nodes=3\nbeside multi_paxos"] {
         let mut lab = open(&format!("interleave 1\n{head}\nat 500ms c1 put x 1\nuntil 2s\n"));
-        assert!(lab.read().stored_branches().is_empty());
         for (ms, line) in [(400, "crash n1"), (300, "crash n2"), (600, "isolate n3")] {
             lab.apply(Command::SeekTime(ms * MILLISECOND));
             take(&mut lab, line);
             lab.apply(Command::SeekTime(SECOND));
         }
-        let texts = lab.read().stored_branches();
+        let texts = lab.read().stored();
         let mut reloaded = show(stored::open(&texts).expect("they open"));
-        assert_eq!(reloaded.read().stored_branches(), texts, "a second reload finds the same");
+        assert_eq!(reloaded.read().stored(), texts, "a second reload finds the same");
+        assert_eq!(reloaded.scene().digest, lab.scene().digest);
         assert_eq!(reloaded.scene().branches.len(), 3);
         for id in 0..3 {
             let [before, after] = [&mut lab, &mut reloaded].map(|lab| {

@@ -11,6 +11,7 @@ use super::source::OpenError;
 use super::spacetime::{self, LogText};
 use super::stage::StageCommand;
 use super::tuning::Setting;
+use super::unsent::Unsent;
 use super::{form, script};
 use interleave_lesson::direction::Direction;
 use interleave_lesson::{Step, Suggestion};
@@ -98,6 +99,12 @@ pub enum Command {
     Script(script::Input),
     /// Show a draft of the scenario's text that the browser has kept.
     RestoreDraft(Rc<script::ParsedScript>),
+    /// Keep the unsent text of a field, given by its name. `None` discards it.
+    Type(String, Option<Rc<str>>),
+    /// Take the unsent texts that the browser has kept.
+    RestoreUnsent(Unsent),
+    /// Show a message about the last change, with a button that undoes it.
+    OfferUndo(String),
     /// Show a message. True if something went wrong.
     Notify(String, bool),
     /// Report that a command failed, and offer to try it again.
@@ -141,6 +148,10 @@ pub enum Command {
     OpenFragment(String),
     /// Open a scenario of the library.
     OpenLibrary(String),
+    /// Open a new exercise after its last move, with its form.
+    OpenExercise(String),
+    /// Open the stored texts of a run with its branches. If they do not open, execute the command.
+    Reopen(Vec<String>, Rc<Command>),
     /// Show why a text could not be opened.
     Repair(OpenError),
     /// Show a moment of a lesson.
@@ -228,6 +239,9 @@ impl Command {
                 | Command::Keys(_)
                 | Command::Announce(_)
                 | Command::RestoreDraft(_)
+                | Command::Type(..)
+                | Command::RestoreUnsent(_)
+                | Command::OfferUndo(_)
                 | Command::Form(_)
                 | Command::OpenLog(..)
                 | Command::OpenModule(_)
@@ -271,7 +285,7 @@ impl Command {
         };
         dialog
             || matches!(self, Command::Press(_, Pressing::Free | Pressing::Turn))
-            || matches!(self, Command::Revise { .. } | Command::Verb(_))
+            || matches!(self, Command::Revise { .. } | Command::OpenExercise(_) | Command::Verb(_))
             || matches!(
                 self,
                 Act(_) | ActAll(_) | Form(_) | Redo | Rerun(_) | Script(_) | Tune(_) | Undo

@@ -9,6 +9,8 @@ use super::command::Command;
 pub enum Effect {
     /// The user has changed the run or its text, so the current address belongs to this work.
     ClaimAddress,
+    /// Leave the run, as it was last saved, in an entry of its own in the browser's history.
+    KeepInHistory,
     /// Save the run and its position in the address.
     Save,
     /// The same after an action, which must be saved quickly in case of a reload.

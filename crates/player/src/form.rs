@@ -17,6 +17,8 @@ pub enum FormCommand {
     Reseed(usize),
     /// Check the fields again, after a protocol has been loaded.
     Validate,
+    /// Close the form, and discard its changes. Any other way of closing it keeps them.
+    Cancel,
     /// Execute the form.
     Submit,
 }
@@ -94,6 +96,13 @@ pub enum Kind {
     Choice(Vec<&'static str>),
     /// On or off.
     Check,
+}
+
+impl FormState {
+    /// The name under which the unsent value of a field is kept.
+    pub(super) fn unsent_name(&self, field: &FormField) -> String {
+        format!("form {}/{}/{}", self.words, field.line, field.label)
+    }
 }
 
 impl FormField {

@@ -7,7 +7,7 @@
 //! - Seeking, checking and searching are done in slices, so that they yield to the browser and can
 //!   be stopped.
 //! - Undo keeps whole runs, which share their branches. So redo repeats no work, and undo deletes
-//!   no branch.
+//!   no branch. An old run shrinks to its texts, but is never deleted.
 //! - After an action of the user, the author's captions may be false. New ones are then generated
 //!   from the engine's notes.
 //! - The caption of a paused run depends only on the run and the moment, so a link shows the same
@@ -26,6 +26,7 @@ pub mod rules;
 pub mod scene;
 
 pub mod form;
+pub mod unsent;
 pub mod panes;
 pub mod passage;
 pub mod script;

@@ -124,6 +124,8 @@ pub enum Dialog {
     SingleFaults,
     /// The trace of a request.
     Request(Pick),
+    /// Ask whether a new exercise may replace the run.
+    NewExercise,
     /// Export an exercise with blanks.
     Question,
     /// Edit or paste the SQL of all consoles.

@@ -8,7 +8,7 @@ use super::fitting::Fitting;
 use super::form::FormState;
 use super::module::ModuleFile;
 use super::panes::{Context, Dialog, MenuStyle, Tab};
-use super::query::Query;
+use super::query::{Controls, Query};
 use super::run::{DEFAULT_SPEED, Player};
 use super::scene::{Scene, Selection};
 use super::script::Editor;
@@ -16,6 +16,7 @@ use super::seek::Progress;
 use super::source::OpenError;
 use super::spacetime::{DiagramState, LogText};
 use super::stage::{Plan, StageState, Tool};
+use super::unsent::Unsent;
 use interleave_draw::network::Layout;
 use interleave_draw::scale;
 use interleave_model::types::{NodeId, NodeNames};
@@ -29,12 +30,46 @@ pub struct Notice {
     pub is_error: bool,
     /// A command that failed and may work later.
     pub retry: Option<Retry>,
+    /// A way back to work that is no longer shown.
+    pub offer: Option<Offer>,
+}
+
+/// A button of a notice that brings work back.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Offer {
+    /// Undoes the last change.
+    Undo,
+    /// Shows a text that did not open again, with the user's corrections.
+    Repair(Rc<OpenError>),
+}
+
+impl Offer {
+    /// The text of the button.
+    pub fn label(&self) -> &'static str {
+        match self {
+            Offer::Undo => "Undo",
+            Offer::Repair(_) => "Show them",
+        }
+    }
+
+    /// The command of the button.
+    pub fn command(&self) -> Command {
+        match self {
+            Offer::Undo => Command::Undo,
+            Offer::Repair(broken) => Command::Repair(OpenError::clone(broken)),
+        }
+    }
 }
 
 impl Notice {
     /// A message without a command.
     pub fn new(text: impl Into<Rc<str>>, is_error: bool) -> Notice {
-        Notice { text: text.into(), is_error, retry: None }
+        Notice { text: text.into(), is_error, retry: None, offer: None }
+    }
+
+    /// A message with a button.
+    pub fn offering(text: impl Into<Rc<str>>, offer: Offer) -> Notice {
+        Notice { offer: Some(offer), ..Notice::new(text, false) }
     }
 }
 
@@ -133,6 +168,8 @@ pub struct Shell {
     pub module: Option<Rc<ModuleFile>>,
     /// The open form for exact values.
     pub form: Option<Rc<FormState>>,
+    /// What the user has typed into dialogs and forms, but has not submitted.
+    pub unsent: Unsent,
     /// The state of the script editor.
     pub script: Editor,
     /// What can be undone and redone.
@@ -164,6 +201,11 @@ impl Shell {
     pub fn fast_changing(&self) -> ((Option<Plan>, bool, bool), bool, NodeId, usize, u64) {
         let analysis = &self.analysis;
         (self.tools, self.context.is_some(), self.stop, analysis.found, analysis.searched)
+    }
+
+    /// Returns true if the page has the laboratory's header, and with it the button *Undo*.
+    pub fn has_header(&self) -> bool {
+        self.query.controls == Controls::Full && !self.presenting
     }
 
     /// Opens a tab, and *Details* if it is one of them.
@@ -267,6 +309,7 @@ impl Shell {
             log: Rc::default(),
             module: None,
             form: None,
+            unsent: Unsent::default(),
             layouts: StageOnly([Layout::default(), Layout::default()]),
             fitting: StageOnly(Rc::default()),
             tools: stage.shown(),

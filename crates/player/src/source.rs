@@ -3,6 +3,8 @@
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
+use xxhash_rust::xxh64::xxh64;
+
 use interleave_analysis::narration::pacing::{self, Caption};
 use interleave_draw::stage::{self, Lane};
 use interleave_model::spec::ServiceInfo;
@@ -68,6 +70,13 @@ pub struct OpenError {
     pub hint: Rc<str>,
 }
 
+impl OpenError {
+    /// The name of the field in which the user corrects this text.
+    pub fn field(&self) -> String {
+        format!("correction {:x}", xxh64(self.text.as_bytes(), 0))
+    }
+}
+
 /// A link, ready to be copied.
 #[derive(Clone, PartialEq)]
 pub struct Shared {
@@ -109,6 +118,13 @@ impl Source {
     /// The time at which playback stops once, unless it is a free play.
     pub(crate) fn stop_time(&self) -> Option<Time> {
         self.until.filter(|_| self.free_play.is_none())
+    }
+
+    /// Returns true for a free play whose text has been changed. A link only moves its end.
+    pub(crate) fn is_changed_free_play(&self) -> bool {
+        let is_kept = |line: &&str| !line.starts_with("until ");
+        let own = self.scenario.document.lines().iter().map(String::as_str).filter(is_kept);
+        self.free_play.is_some_and(|it| own.ne(free_play::ALL[it].text.lines().filter(is_kept)))
     }
 
     /// The time of the first action that the author has not foreseen: the user's, or a link's sender's.
@@ -296,11 +312,15 @@ pub(crate) fn open_step(text: &str) -> Result<Opened, OpenError> {
 }
 
 fn start(mut scenario: FullScenario) -> Result<Opened, OpenError> {
-    // The moves of an exercise are the user's own: another move in their past replaces them.
+    mark_moves(&mut scenario);
+    start_as_written(scenario)
+}
+
+/// The moves of an exercise are the user's own: another move in their past starts a branch without them.
+pub(crate) fn mark_moves(scenario: &mut FullScenario) {
     if scenario.has_moves() && scenario.setup.manual && scenario.says.is_empty() {
         scenario.scenario.setup.script.iter_mut().for_each(|action| action.recorded = true);
     }
-    start_as_written(scenario)
 }
 
 fn start_as_written(scenario: FullScenario) -> Result<Opened, OpenError> {

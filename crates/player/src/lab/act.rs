@@ -1,8 +1,10 @@
 //! Actions of the user on the run.
 
 use super::Lab;
+use super::undo::Change;
 use crate::effect::Effect;
-use crate::shell::Notice;
+use crate::panes::Tab;
+use crate::shell::{Notice, Offer};
 use crate::source;
 use interleave_scenario::action::ActionContext;
 use interleave_sim::action::Action;
@@ -37,7 +39,7 @@ impl Lab {
         if !done.is_empty() {
             self.player.comment();
             self.note_move(before, &what);
-            self.undo.remember(&what, checkpoint, draft);
+            self.undo.remember(Change::Action, &what, checkpoint, draft);
             self.update_undo_labels();
             self.show_written(&was, &written);
             self.effects.extend([Effect::TextChanged, Effect::SaveAction]);
@@ -49,11 +51,12 @@ impl Lab {
 
         self.shell.context = None;
         let news = branched && !std::mem::replace(&mut self.knows_branches, true);
-        self.shell.notice = news.then(|| {
-            Notice::new(
+        self.shell.notice = news.then(|| match Tab::Branches.shown(&self.shell.query) {
+            true => Notice::new(
                 "This is a new branch. The old run is kept under Details, in Branches.",
                 false,
-            )
+            ),
+            false => Notice::offering("This is a new branch. The old run is kept.", Offer::Undo),
         });
         let tail = if branched { ". A new branch begins." } else { "." };
         Some(what + tail)

@@ -95,6 +95,7 @@ fn execute(lab: &mut Lab, change: FormCommand) -> Option<String> {
     match change {
         FormCommand::Open(subject) => {
             lab.shell.form = open(lab, subject).map(Rc::new);
+            restore_unsent(lab);
             lab.show_dialog(Some(Dialog::Form));
             lab.effects.push(Effect::Focus("gap-0"));
         }
@@ -106,6 +107,7 @@ fn execute(lab: &mut Lab, change: FormCommand) -> Option<String> {
             fill(lab, at, seed.to_string().into());
         }
         FormCommand::Validate => validate(lab, lab.shell.form.as_deref().cloned()?),
+        FormCommand::Cancel => close(lab),
         FormCommand::Submit => return submit(lab),
     }
     None
@@ -115,7 +117,28 @@ fn fill(lab: &mut Lab, at: usize, value: Rc<str>) {
     let Some(mut form) = lab.shell.form.as_deref().cloned() else { return };
     let Some(field) = form.fields.get_mut(at) else { return };
     field.value = value;
+    let field = &form.fields[at];
+    lab.keep_unsent(form.unsent_name(field), field.changed().then(|| field.value.clone()));
     validate(lab, form);
+}
+
+/// Fills in the values that the user has left in the form.
+fn restore_unsent(lab: &mut Lab) {
+    let Some(form) = lab.shell.form.clone() else { return };
+    for (at, field) in form.fields.iter().enumerate() {
+        if let Some(value) = lab.shell.unsent.get(&form.unsent_name(field)) {
+            fill(lab, at, value);
+        }
+    }
+}
+
+/// Closes the form, and forgets its values.
+fn close(lab: &mut Lab) {
+    if let Some(form) = lab.shell.form.clone() {
+        form.fields.iter().for_each(|field| lab.shell.unsent.set(form.unsent_name(field), None));
+        lab.effects.push(Effect::Save);
+    }
+    lab.show_dialog(None);
 }
 
 /// Shows the form with its errors.
@@ -135,7 +158,7 @@ fn submit(lab: &mut Lab) -> Option<String> {
         lab.shell.form = Some(Rc::new(form));
         return message;
     };
-    lab.show_dialog(None);
+    close(lab);
     lab.effects.push(Effect::Send(done));
     None
 }
@@ -599,6 +622,24 @@ mod tests {
             let errors = submit(&mut lab, values);
             assert!(matches!(&errors[..], [only] if only.starts_with(error)), "{errors:?}");
             assert_eq!((lab.shell.dialog, &*lab.player.text()), (Some(Dialog::Form), SILENT));
+        }
+    }
+
+    #[test]
+    fn a_form_keeps_its_values_until_it_is_submitted_or_cancelled() {
+        let subject = Subject::Pause(NodeId(1));
+        for (last, shown) in [
+            (Command::Dialog(None), "7s"),
+            (Command::Form(FormCommand::Cancel), "300ms"),
+            (Command::Form(FormCommand::Submit), "300ms"),
+        ] {
+            let mut lab = open(SILENT, subject);
+            lab.send(Command::Form(FormCommand::Fill(0, "7s".into())));
+            lab.send(last);
+            for (subject, shown) in [(Subject::Pause(NodeId(0)), "300ms"), (subject, shown)] {
+                lab.send(Command::Form(FormCommand::Open(subject)));
+                assert_eq!(&*lab.shell.form.as_ref().expect("a form").fields[0].value, shown);
+            }
         }
     }
 

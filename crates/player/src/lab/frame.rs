@@ -106,18 +106,18 @@ impl Lab {
     fn thin_undo(&mut self) {
         if memory::used() > memory::BUDGET / 6 {
             let slice = self.player.slice();
-            while !slice.over() && (self.undo.forget_past() || self.undo.forget_excess()) {}
+            while !slice.over() && (self.undo.forget_past() || self.undo.shrink_excess()) {}
         }
     }
 
-    /// If memory is short, branches forget their past, and the oldest changes can no longer be undone.
+    /// If memory is short, branches forget their past, and the runs that undo keeps shrink.
     pub(super) fn make_room(&mut self) {
         if memory::used() < memory::SHORT {
             return;
         }
         let slice = self.player.slice();
         while memory::used() > memory::SHORT && !slice.over() {
-            if !self.player.forget_one() && !self.undo.forget_one() {
+            if !self.player.forget_one() && !self.undo.shrink_one() {
                 break;
             }
         }

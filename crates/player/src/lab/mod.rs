@@ -3,7 +3,6 @@
 mod act;
 pub mod forms;
 mod frame;
-pub mod links;
 mod open;
 mod perform;
 mod reader;
@@ -181,10 +180,15 @@ impl Lab {
                     self.player.play();
                 }
                 self.effects.push(Effect::CloseDialog);
-                // The address of a text that did not open is replaced by that of the run.
-                self.effects.extend(self.shell.broken.take().map(|_| Effect::Save));
+                self.leave_repair();
             }
         }
+    }
+
+    /// Keeps the text of a field until it is submitted. `None` discards it.
+    fn keep_unsent(&mut self, field: String, text: Option<Rc<str>>) {
+        self.shell.unsent.set(field, text);
+        self.effects.push(Effect::Save);
     }
 
     /// Shows a notice, and returns its text as the announcement.

@@ -3,43 +3,66 @@
 use std::rc::Rc;
 
 use super::Lab;
+use super::revise::outcome_time;
 use super::turns::Turns;
-use super::undo::OPEN;
+use super::undo::{Change, branches_notice};
 use crate::analysis::{Analysis, Analyzer};
 use crate::command::Presentation;
 use crate::effect::Effect;
 use crate::panes::Dialog;
 use crate::passage::Sequel;
 use crate::scene::Selection;
-use crate::shell::{Notice, StageOnly};
+use crate::shell::{Notice, Offer, StageOnly};
 use crate::source::{self, OpenError, Opened};
 use crate::stage::StageState;
 use interleave_lesson::hand_in;
+use interleave_scenario::link::Position;
 
 impl Lab {
     /// Shows another run, or the dialog that says why it cannot be opened.
     pub(super) fn open(&mut self, opened: Result<Opened, OpenError>) -> Option<String> {
         let opened = match opened {
             Ok(opened) => opened,
-            Err(broken) => {
-                // The dialog shows a result link as what it is, and not as an error.
-                let problem =
-                    broken.problems.first().filter(|_| !broken.text.contains(hand_in::PREFIX));
-                let message = problem.map(|line| line.to_string());
-                self.shell.broken = Some(Rc::new(broken));
-                self.shell.dialog = Some(Dialog::Repair);
-                self.effects.push(Effect::NotOpened);
-                return message;
-            }
+            Err(broken) => return self.offer_repair(broken),
         };
-
-        let title = opened.source.title.clone();
         self.shell.notice = opened.source.notice().map(|text| Notice::new(text, false));
-        let left = self.player.replace(opened.tree, opened.source, false);
-        if let Some(at) = opened.at {
-            self.player.seek_position(at);
+        if self.has_work() && !self.shell.has_header() {
+            self.shell.notice.get_or_insert_with(replaced_notice);
         }
-        self.undo.remember(&format!("{OPEN}{title}"), left, self.shell.script.pending_draft());
+        let change = Change::Opening(std::mem::take(&mut self.shell.unsent));
+        self.show(change, &format!("open {}", opened.source.title), opened)
+    }
+
+    /// Opens a new exercise after its last move, with its form.
+    pub(super) fn open_exercise(&mut self, text: &str) -> Option<String> {
+        let opened = match source::open_text(text) {
+            Ok(opened) => opened,
+            Err(broken) => return self.offer_repair(broken),
+        };
+        // Only *Set up* asks first. The list of subjects in the form does not.
+        let is_sudden = self.has_work() && self.shell.dialog != Some(Dialog::NewExercise);
+        let at = outcome_time(&opened.source.scenario).map(|at| Position { at, events: None });
+        let announcement = self.open(Ok(Opened { at, ..opened }));
+        self.shell.notice = is_sudden.then(replaced_notice);
+        self.shell.setting_up = true;
+        announcement
+    }
+
+    /// Opens a changed text at the current moment.
+    pub(super) fn rerun(&mut self, text: &str) -> Option<String> {
+        let opened = match source::open_text(text) {
+            Ok(opened) => Opened { at: self.player.position(), ..opened },
+            Err(broken) => return self.offer_repair(broken),
+        };
+        self.shell.notice = (self.scene.branches.len() > 1).then(branches_notice);
+        self.show(Change::Edit, "change of the scenario", opened)
+    }
+
+    /// Replaces the run as one step of undo.
+    fn show(&mut self, change: Change, what: &str, opened: Opened) -> Option<String> {
+        let (title, is_at_start) = (opened.source.title.clone(), opened.at.is_none());
+        let left = self.player.open(opened);
+        self.undo.remember(change, what, left, self.shell.script.pending_draft());
         self.resume = false;
 
         self.shell.script.set_draft(None);
@@ -54,16 +77,36 @@ impl Lab {
         self.update_undo_labels();
         let query = &self.shell.query;
         let may_start = query.autoplay.unwrap_or(!query.embed) && !self.shell.reduced_motion;
-        if may_start && opened.at.is_none() && self.player.source().free_play.is_some() {
+        if may_start && is_at_start && self.player.source().free_play.is_some() {
             self.watch();
         }
         Some(format!("Opened: {title}"))
     }
 
-    /// Opens a changed text at the current moment.
-    pub(super) fn rerun(&mut self, text: &str) -> Option<String> {
-        let at = self.player.position();
-        self.open(source::open_text(text).map(|opened| Opened { at, ..opened }))
+    /// Shows why a text cannot be opened.
+    fn offer_repair(&mut self, broken: OpenError) -> Option<String> {
+        // The dialog shows a result link as what it is, and not as an error.
+        let problem = broken.problems.first().filter(|_| !broken.text.contains(hand_in::PREFIX));
+        let message = problem.map(|line| line.to_string());
+        self.shell.notice.take_if(|notice| matches!(notice.offer, Some(Offer::Repair(_))));
+        self.shell.broken = Some(Rc::new(broken));
+        self.shell.dialog = Some(Dialog::Repair);
+        self.effects.push(Effect::NotOpened);
+        message
+    }
+
+    /// Gives up a text that did not open. No button opens its dialog again, so a notice leads to the
+    /// user's corrections.
+    pub(super) fn leave_repair(&mut self) {
+        let Some(broken) = self.shell.broken.take() else { return };
+        // The text is itself a correction if the user has tried to open one.
+        let field = broken.field();
+        if self.shell.unsent.iter().any(|(name, text)| name == field || *text == *broken.text) {
+            let text = "Your corrections are kept.";
+            self.shell.notice = Some(Notice::offering(text, Offer::Repair(broken)));
+        }
+        // The address of the text is replaced by that of the run.
+        self.effects.push(Effect::Save);
     }
 
     /// Shows a moment of a lesson. The run starts again, without the reader's changes.
@@ -131,6 +174,10 @@ impl Lab {
     }
 }
 
+fn replaced_notice() -> Notice {
+    Notice::offering("Your run was replaced.", Offer::Undo)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -139,6 +186,7 @@ mod tests {
     use crate::lab::testing::{SILENT, STORY};
     use crate::stage::{StageCommand, WHOLE};
     use interleave_model::types::NodeId;
+    use interleave_scenario::free_play;
 
     #[test]
     fn another_run_keeps_the_selection_and_the_filter_only_for_the_same_nodes() {
@@ -193,6 +241,66 @@ mod tests {
             let mark = |tab| if shell.open_tab() == Some(tab) { "*" } else { "" };
             let shown = shell.tabs().into_iter().map(|tab| [mark(tab), tab.word()].concat());
             assert_eq!(Vec::from_iter(shown).join(" "), tabs, "{query}");
+        }
+    }
+
+    #[test]
+    fn a_free_play_holds_work_only_after_an_action_also_in_its_link() {
+        for play in &free_play::ALL {
+            let mut lab = Lab::of(play.text, "autoplay=0");
+            lab.seek_ms(2_000);
+            for has_acted in [false, true] {
+                if has_acted {
+                    lab.take("crash n1");
+                }
+                let mut reloaded = Lab::of(SILENT, "");
+                reloaded.send(Command::OpenFragment(lab.read().share(true).unwrap().fragment));
+                assert_eq!(
+                    [lab.has_work(), reloaded.has_work()],
+                    [has_acted; 2],
+                    "{}",
+                    play.subject
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn a_stored_run_opens_at_its_event_and_keeps_its_later_actions() {
+        let mut lab = Lab::of(&format!("{SILENT}at 110ms crash n3\nat 110ms cut n1 > n3\n"), "");
+        lab.seek_ms(450);
+        lab.take("pause n2");
+        for step in 0..lab.scene.head - 1 {
+            lab.send(Command::Seek(step));
+            let mut reloaded = Lab::of(STORY, "");
+            reloaded.send(Command::Reopen(lab.read().stored(), Rc::new(Command::Dismiss)));
+            assert_eq!((reloaded.scene.step, reloaded.scene.digest), (step, lab.scene.digest));
+            reloaded.take("heal");
+            reloaded.send(Command::SwitchBranch(0));
+            assert_eq!(reloaded.player.text(), lab.player.text());
+        }
+    }
+
+    #[test]
+    fn a_closed_repair_dialog_offers_the_corrections() {
+        let (wrong, still_wrong) = ("interleave 1\npong\n", "interleave 1\npang\n");
+        for (corrects, tries) in [(false, false), (true, false), (true, true)] {
+            let mut lab = Lab::of(SILENT, "");
+            lab.send(Command::OpenText(wrong.into()));
+            let field = lab.shell.broken.as_ref().expect("an error").field();
+            lab.send(Command::Type(field, corrects.then(|| still_wrong.into())));
+            if tries {
+                lab.send(Command::OpenText(still_wrong.into()));
+            }
+            lab.send(Command::Dialog(None));
+            let offer = lab.shell.notice.clone().and_then(|notice| notice.offer);
+            assert_eq!(offer.is_some(), corrects);
+            if let Some(offer) = offer {
+                lab.send(offer.command());
+                let broken = lab.shell.broken.as_ref().expect("the dialog is open again");
+                let shown = lab.shell.unsent.get(&broken.field()).unwrap_or(broken.text.clone());
+                assert_eq!(&*shown, still_wrong);
+            }
         }
     }
 }

@@ -2,16 +2,15 @@
 
 use std::rc::Rc;
 
-use super::links;
 use super::{Lab, forms, stage};
 use crate::analysis::{self, Jump};
 use crate::command::Command;
 use crate::effect::Effect;
 use crate::form::{FormCommand, Subject};
 use crate::panes::{Context, Dialog, MenuStyle, Tab};
-use crate::run::Player;
+use crate::run::{Player, stored};
 use crate::scene::{Scene, Selection};
-use crate::shell::{Notice, Retry};
+use crate::shell::{Notice, Offer, Retry};
 use crate::source;
 use crate::spacetime::LogText;
 use crate::stage::StageCommand;
@@ -61,16 +60,23 @@ impl Lab {
             Command::Verb(index) => return self.press_verb(index),
             Command::Tune(setting) => return self.tune(&setting),
             Command::Revise { text, what } => return self.revise(&text, &what),
-            Command::Undo => return Some(self.undo(true)),
-            Command::Redo => return Some(self.undo(false)),
+            Command::Undo => return self.undo(true),
+            Command::Redo => return self.undo(false),
             Command::Script(input) => return self.edit_script(input),
             Command::RestoreDraft(script) => self.restore_draft(script),
             Command::Form(change) => return forms::perform(self, change),
 
             // Another run.
             Command::OpenText(text) => return self.open(source::open_text(&text)),
-            Command::OpenFragment(link) => return self.open((links::get()?.open)(&link)),
+            Command::OpenFragment(link) => return self.open(source::open_fragment(&link)),
             Command::OpenLibrary(id) => return self.open(source::open_library(&id)),
+            Command::OpenExercise(text) => return self.open_exercise(&text),
+            Command::Reopen(texts, otherwise) => {
+                return match stored::open(&texts) {
+                    Some(opened) => self.open(Ok(opened)),
+                    None => self.perform(Rc::unwrap_or_clone(otherwise)),
+                };
+            }
             Command::Repair(broken) => return self.open(Err(broken)),
             Command::Rerun(text) => return self.rerun(&text),
             Command::Present(shown) => return self.present(&shown),
@@ -110,6 +116,9 @@ impl Lab {
                 let retry = Some(Retry(command));
                 return self.notify(Notice { retry, ..Notice::new(text, true) });
             }
+            Command::OfferUndo(text) => return self.notify(Notice::offering(text, Offer::Undo)),
+            Command::Type(field, text) => self.keep_unsent(field, text),
+            Command::RestoreUnsent(unsent) => shell.unsent = unsent,
             Command::Keys(on) => shell.keys = on,
             Command::Announce(on) => {
                 shell.announce = on;

@@ -127,6 +127,16 @@ impl Reader<'_> {
         self.0.undo.has_change()
     }
 
+    /// Returns true if the run holds something that the user has made.
+    pub fn has_work(&self) -> bool {
+        self.0.has_work()
+    }
+
+    /// The run with its branches and its position, for [`crate::run::stored::open`].
+    pub fn stored(&mut self) -> Vec<String> {
+        self.0.player.stored()
+    }
+
     /// Each change since the design was opened, with the text before it; the latest first.
     pub fn earlier_designs(&self) -> Vec<(Rc<str>, String)> {
         self.0.undo.earlier_designs()

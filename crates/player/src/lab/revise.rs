@@ -4,7 +4,7 @@
 use super::Lab;
 use crate::effect::Effect;
 use crate::passage::{Passage, Sequel};
-use crate::shell::Notice;
+use crate::shell::{Notice, Offer};
 use crate::source;
 use interleave_model::types::{SECOND, Time};
 use interleave_scenario::limits::MAX_TIME;
@@ -55,6 +55,7 @@ impl Lab {
             Err(broken) => return self.notify(Notice::new(broken.problems.join("\n"), true)),
         };
 
+        let removes = text.lines().count() < self.player.text().lines().count();
         let (now, plays) = self.player.heading();
         let end = opened.source.scenario.until;
         let left = self.player.replace(opened.tree, opened.source, false);
@@ -74,10 +75,11 @@ impl Lab {
             }
         }
 
-        let draft = self.shell.script.pending_draft();
-        self.undo.remember(what, left, draft.clone());
-        self.shell.script.set_draft(draft);
-        self.shell.notice = None;
+        self.remember_edit(what, left);
+        // The editor of code has an undo of its own.
+        if removes && !self.shell.has_header() && !self.shell.has_code {
+            self.shell.notice = Some(Notice::offering("You can undo this change.", Offer::Undo));
+        }
         self.adapt_to_run();
         self.update_undo_labels();
         self.effects.push(Effect::SaveAction);
@@ -86,7 +88,7 @@ impl Lab {
 }
 
 /// The time at which all moves of an exercise have had their effect.
-fn outcome_time(scenario: &FullScenario) -> Option<Time> {
+pub(super) fn outcome_time(scenario: &FullScenario) -> Option<Time> {
     if !scenario.has_moves() {
         return None;
     }

@@ -127,7 +127,9 @@ impl Lab {
 
         let left = self.player.replace_here(opened);
         self.shell.script.draft = ran;
-        self.undo.remember_edit(left);
+        self.withdraw_undo_offer();
+        self.keep_branches(&left);
+        self.undo.remember_typing(left);
         // Another kind of run would open its own tab while the user types.
         let tab = self.shell.tab;
         self.adapt_to_run();

@@ -61,10 +61,7 @@ impl Lab {
             Setting::Flaw(_, true) => "a rule switched off".to_string(),
             Setting::Flaw(_, false) => "a rule switched on".to_string(),
         };
-        let draft = self.shell.script.pending_draft();
-        self.undo.remember(&what, left, draft.clone());
-        self.shell.script.set_draft(draft);
-        self.shell.notice = None;
+        self.remember_edit(&what, left);
         self.adapt_to_run();
         self.update_undo_labels();
         self.effects.push(Effect::SaveAction);

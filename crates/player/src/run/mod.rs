@@ -124,6 +124,11 @@ impl Checkpoint {
         self.source.scenario.entry.is_composed().then(|| self.source.text(self.tree.session()))
     }
 
+    /// Returns true if its run has several branches.
+    pub(super) fn has_branches(&self) -> bool {
+        self.tree.branches().len() > 1
+    }
+
     /// See [`Tree::forget_one`].
     pub(crate) fn forget_one(&mut self) -> bool {
         self.tree.forget_one()
@@ -220,6 +225,15 @@ impl Player {
         let stop_at = source.stop_time().filter(|_| !same || self.stop_at.is_some());
         let source = Rc::new(source);
         self.restore(Checkpoint { tree: opened, source, labels: BTreeMap::default(), stop_at })
+    }
+
+    /// Replaces the run by another one, at the position of that one. Returns a snapshot of the old run.
+    pub(super) fn open(&mut self, opened: Opened) -> Checkpoint {
+        let left = self.replace(opened.tree, opened.source, false);
+        if let Some(at) = opened.at {
+            self.seek_position(at);
+        }
+        left
     }
 
     /// Replaces the run by a changed one, at the same moment. Returns a snapshot of the old run.

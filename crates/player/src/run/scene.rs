@@ -302,7 +302,7 @@ impl Player {
             if branch.parent.map(|(from, _)| from) != parent {
                 continue;
             }
-            let (label, head, _) = self.branch_state(branch);
+            let (label, head, _) = super::stored::branch_state(branch, &self.source, &self.labels);
             rows.push(BranchRow {
                 id: branch.id,
                 depth,

@@ -5,7 +5,7 @@
 //! a run must end. Without a counting allocator, as in most tests, there is no limit.
 //!
 //! The runs that the page keeps for undo shrink first. Then a run that needs too much deletes its
-//! past, the page deletes old undo steps, and finally the run ends with a message.
+//! past, the page keeps only the texts of its undo steps, and finally the run ends with a message.
 
 use std::sync::OnceLock;
 
