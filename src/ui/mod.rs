@@ -13,15 +13,17 @@
 //! ```
 //!
 //! `player` holds the state, and returns what it needs from the browser as effects. The store in
-//! `state` carries them out. Components get plain values and send commands. Unfinished input
-//! belongs to the component that shows it. All that undo, the address or another feature needs
-//! belongs to the state.
+//! `state` carries them out. Components get plain values and send commands. All that undo, the
+//! address or another feature needs belongs to the state. So does text that the user has typed but not
+//! submitted: see `components/unsent.rs`.
 //!
 //! - The first screen is simple: stage, status, caption, up to five verbs, and time. *Details*
 //!   opens the rest.
 //! - While a run plays, the stage follows every change, and the rest renders at most every 150 ms.
 //! - The address holds the run, and the browser's history entry holds its other branches. So a
-//!   reload or Back loses nothing.
+//!   reload or Back loses nothing. On the home page, that entry holds the whole run.
+//! - Every change of the run is a step of undo. If work leaves the screen as a side effect, or the page
+//!   has no *Undo* button, a notice offers one.
 //! - A course is one document, because a file or a SCORM package has no second page. Its contents
 //!   and its lessons take turns around one store.
 //! - The first visit loads only the stage, the first protocol and the texts of the free plays.
@@ -162,7 +164,7 @@ pub fn main() {
         let is_figure = !has_lesson && app::controls::is_plain_figure(&query);
         let controls = (!home::is_here()).then(|| app::controls::load(!is_figure));
         let interface = browser::is_framed().then(|| host::load(query.api));
-        let is_loaded = author::is_wanted() || loading::load_for_link(&browser::fragment()).await;
+        let is_loaded = author::is_wanted() || loading::load_for_link(&address::link()).await;
         if let Some(pane) = pane
             && !pane.await
         {
@@ -258,12 +260,12 @@ fn start(is_loaded: bool, lesson: Option<Rc<FullLesson>>, step: Option<usize>) {
         shell.dialog = Some(Dialog::Repair);
         shell.broken = Some(std::rc::Rc::new(error));
     }
-    if home::is_here() {
+    if home::is_here() && !linked {
         opened.tree.session_mut().run_to(free_play::HOME_START, u64::MAX);
     }
-    // Links, frames and reduced motion all start paused.
-    let autoplay =
-        shell.query.autoplay.unwrap_or(!shell.query.embed && !shell.presenting && !linked);
+    // Links, frames and reduced motion all start paused. A run of the home page goes on as it was.
+    let autoplay = address::was_playing().or(shell.query.autoplay);
+    let autoplay = autoplay.unwrap_or(!shell.query.embed && !shell.presenting && !linked);
     let plays = autoplay && !shell.reduced_motion && shell.broken.is_none();
     let has_poster = shell.query.embed && !plays && !shell.presenting;
     if has_poster && browser::root_attribute_is("data-place", "lab") {
@@ -295,7 +297,7 @@ fn start(is_loaded: bool, lesson: Option<Rc<FullLesson>>, step: Option<usize>) {
     home::start(&store);
     if !is_loaded {
         // This loads what is missing, or offers to try again.
-        store.send(Command::OpenFragment(browser::fragment()));
+        store.send(Command::OpenFragment(address::link()));
     }
     browser::started();
 }

@@ -56,7 +56,7 @@ pub fn Form(props: &FormProps) -> Html {
                 </ul>
                 <div class="actions">
                     <button type="submit" class="small primary" id="form-do" {onclick}>{submit}</button>
-                    <SmallButton onclick={store.on(Command::Dialog(None))}>{"Cancel"}</SmallButton>
+                    <SmallButton onclick={store.on(Command::Form(FormCommand::Cancel))}>{"Cancel"}</SmallButton>
                 </div>
             </form>
         </>

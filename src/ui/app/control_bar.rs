@@ -36,7 +36,7 @@ pub fn ControlBar(props: &ControlBarProps) -> Html {
     let ControlBarProps { view, shell, guided } = props;
     let (store, query) = (use_store(), &shell.query);
     let full = query.controls == Controls::Full;
-    let (has_header, may_act) = (full && !shell.presenting, query.edit && !guided);
+    let (has_header, may_act) = (shell.has_header(), query.edit && !guided);
     let speed = html! { <Speed speed={view.speed} captions={view.captions.clone()} /> };
 
     let status =

@@ -9,7 +9,6 @@ use super::header::{FrameHeader, Header};
 use super::side::Side;
 use super::{deferred, design};
 use crate::on_demand::{Part, part};
-use crate::player::lab::links;
 use crate::player::lab::tune::TUNE;
 use crate::player::query::{Controls, Query};
 use crate::player::shell::Shell;
@@ -55,7 +54,7 @@ pub fn load(with_laboratory: bool) -> impl Future<Output = bool> {
         LABORATORY.prefetch();
     }
     async move {
-        let has_controls = PART.load().await && TUNE.load().await && links::PART.load().await;
+        let has_controls = PART.load().await && TUNE.load().await;
         has_controls && (!with_laboratory || LABORATORY.load().await)
     }
 }

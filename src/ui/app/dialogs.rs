@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::modules;
 use super::repair::Repair;
+use super::{modules, new_exercise};
 use crate::player::panes::Dialog;
 use crate::player::shell::Shell;
 use crate::player::source::NEEDS_MODULE;
@@ -98,6 +98,9 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         Dialog::Request(pick) => {
             let body = html! { <Request view={view.clone()} shell={shell.clone()} {pick} /> };
             (title("Trace of a request"), true, body)
+        }
+        Dialog::NewExercise => {
+            (title("Replace this run?"), false, new_exercise::question(&store, view.info.id))
         }
         // The sheet of the exercise shows it.
         Dialog::Question | Dialog::Sql => return Html::default(),

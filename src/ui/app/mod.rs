@@ -10,6 +10,7 @@ mod exercise;
 mod header;
 mod input;
 mod modules;
+mod new_exercise;
 mod panels;
 mod present;
 mod repair;
@@ -32,7 +33,6 @@ use super::progress::ProgressBar;
 use super::stage::Stage;
 use super::state::store::{Command, Model, Store, View};
 use crate::lesson::FullLesson;
-use crate::player::query::Controls;
 use crate::sim::info::StagePart;
 
 /// Properties of [`App`].
@@ -85,7 +85,7 @@ pub fn App(props: &AppProps) -> Html {
         | exercise::use_loading(store, shell)
         | design::use_loading(store, view, shell);
     let (query, is_home) = (&shell.query, home::is_here());
-    let full = query.controls == Controls::Full && !shell.presenting;
+    let full = shell.has_header();
     // A frame shows the panels that its author has asked for, also on a slide.
     let panels = !shell.tabs().is_empty() && (query.embed || !shell.presenting);
     let class = match (full, panels) {
@@ -165,6 +165,9 @@ pub fn App(props: &AppProps) -> Html {
                     <section class={classes!("notice", notice.is_error.then_some("wrong"))}
                         aria-label="Notice">
                         <p>{notice.text.clone()}</p>
+                        if let Some(offer) = &notice.offer {
+                            <SmallButton onclick={store.on(offer.command())}>{offer.label()}</SmallButton>
+                        }
                         if let Some(retry) = &notice.retry {
                             <SmallButton onclick={store.on((*retry.0).clone())}>{"Try again"}</SmallButton>
                             <SmallButton onclick={let store = store.clone(); move |_| store.reload()}>

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::player::source::OpenError;
 use crate::scenario::{link, parse_full};
 use crate::ui::components::button::SmallButton;
+use crate::ui::components::unsent::use_unsent;
 use crate::ui::state::store::{Command, loading, use_store};
 
 /// Properties of [`Repair`].
@@ -25,15 +26,12 @@ pub fn Repair(props: &RepairProps) -> Html {
     let OpenError { text, problems, hint, .. } = &*props.broken;
     let store = use_store();
     let update = use_force_update();
-    let edited = use_state(|| None::<String>);
-    {
-        // If the corrected text fails too, it arrives as a new error and replaces the edit.
-        let edited = edited.setter();
-        use_effect_with(props.broken.clone(), move |_| edited.set(None));
-    }
+    // If the corrected text fails too, it arrives as a new error, with a field of its own.
+    let (unsent, field) = (use_unsent(), props.broken.field());
+    let edited = unsent.get(&field);
     let now = edited.as_deref().unwrap_or(text).to_string();
     let is_link = link::is_link(&now);
-    let errors: Vec<AttrValue> = match &*edited {
+    let errors: Vec<AttrValue> = match &edited {
         Some(_) if is_link => Vec::new(),
         Some(text) => {
             parse_full(text).err().iter().flatten().map(|error| error.to_string().into()).collect()
@@ -44,7 +42,7 @@ pub fn Repair(props: &RepairProps) -> Html {
         let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
         let update = update.clone();
         loading::prefetch(&text, move || update.force_update());
-        edited.set(Some(text));
+        unsent.set(&field, &text);
     };
     let open = match is_link {
         true => Command::OpenFragment(now.clone()),

@@ -17,6 +17,7 @@ pub mod public_address;
 pub mod select;
 pub mod source_line;
 pub mod switch;
+pub mod unsent;
 pub mod warnings;
 pub mod status;
 pub mod verbs;

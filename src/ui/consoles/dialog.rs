@@ -7,13 +7,34 @@ use yew::prelude::*;
 
 use super::editor::use_editor;
 use crate::ui::components::modal::Modal;
+use crate::ui::components::unsent::use_unsent;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::Command;
+
+/// The name of the field among the unsent texts.
+const FIELD: &str = "sql";
 
 #[component]
 pub fn SqlDialog() -> Html {
     let (editor, field, refusal) = (use_editor(), use_node_ref(), use_state(|| None::<Refusal>));
-    let (text, typed, refuse) = (editor.script.to_string(), field.clone(), refusal.setter());
+    let (unsent, typed, refuse) = (use_unsent(), field.clone(), refusal.setter());
+    let (running, edited) = (editor.script.to_string(), unsent.get(FIELD));
+    let is_edited = edited.as_ref().is_some_and(|text| *text != running);
+    let oninput = {
+        let (unsent, running) = (unsent.clone(), running.clone());
+        move |event: InputEvent| match browser::event_value(&event) {
+            text if text == running => unsent.clear(FIELD),
+            text => unsent.set(FIELD, &text),
+        }
+    };
+    let on_discard = {
+        let (unsent, refuse) = (unsent.clone(), refuse.clone());
+        move |_| {
+            unsent.clear(FIELD);
+            refuse.set(None);
+            browser::focus("sql-text");
+        }
+    };
     let read = {
         let script = editor.script.clone();
         move || {
@@ -32,6 +53,7 @@ pub fn SqlDialog() -> Html {
     };
     let on_run = move |_| {
         let Some(pasted) = read() else { return };
+        unsent.clear(FIELD);
         editor.store.send(Command::Dialog(None));
         editor.replace(&pasted.script, "New SQL");
         if let Some(number) = pasted.script.first_deadlock() {
@@ -47,14 +69,18 @@ pub fn SqlDialog() -> Html {
                   first one are the set-up. "}
                 <a href="./docs/sql-reference/" target="_blank">{"The supported SQL"}</a>
             </p>
-            <textarea class="sql-text" ref={field} aria-label="SQL" defaultvalue={text} wrap="off"
-                autocapitalize="off" autocomplete="off" spellcheck="false" />
+            <textarea class="sql-text" id="sql-text" ref={field} aria-label="SQL" wrap="off"
+                autocapitalize="off" autocomplete="off" spellcheck="false"
+                value={edited.unwrap_or(running)} {oninput} />
             if let Some(refusal) = &*refusal {
                 <p class="sql-refusal" role="alert">{refusal.to_string()}</p>
             }
             <div class="actions">
                 <button type="button" class="small primary" onclick={on_run}>{"Run"}</button>
                 <button type="button" class="small" onclick={on_export}>{"Export for a real server"}</button>
+                if is_edited {
+                    <button type="button" class="small" onclick={on_discard}>{"Discard the changes"}</button>
+                }
             </div>
         </Modal>
     }

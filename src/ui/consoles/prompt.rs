@@ -8,6 +8,8 @@ use super::dialog::point_at;
 use super::editor::Editor;
 use super::transcript::place;
 use crate::ui::components::select::Select;
+use crate::ui::components::unsent::use_unsent;
+use crate::ui::hooks::browser;
 use crate::ui::state::store::Command;
 use crate::view::consoles::Console;
 
@@ -31,7 +33,16 @@ pub fn Prompt(PromptProps { editor, session, console, is_active }: &PromptProps)
             refused
         }
     };
-    let (picked, typed, cleared) = (enter.clone(), field.clone(), refusal.setter());
+    let (unsent, own) = (use_unsent(), format!("sql {name}"));
+    let value = unsent.get(&own).unwrap_or_default();
+    let oninput = {
+        let (unsent, own, refusal) = (unsent.clone(), own.clone(), refusal.setter());
+        move |event: InputEvent| {
+            unsent.set(&own, &browser::event_value(&event));
+            refusal.set(None);
+        }
+    };
+    let (picked, typed) = (enter.clone(), field.clone());
     let store = editor.store.clone();
     let onkeydown = move |event: KeyboardEvent| {
         let Some(field) = typed.cast::<HtmlTextAreaElement>() else { return };
@@ -43,7 +54,7 @@ pub fn Prompt(PromptProps { editor, session, console, is_active }: &PromptProps)
             event.prevent_default();
             match enter(&field.value()) {
                 Some(refusal) => point_at(&field, refusal.at),
-                None => field.set_value(""),
+                None => unsent.clear(&own),
             }
         }
     };
@@ -57,7 +68,7 @@ pub fn Prompt(PromptProps { editor, session, console, is_active }: &PromptProps)
             }
             <textarea ref={field} rows="1" aria-label={format!("SQL for {name}")} placeholder={format!("{name}> type SQL")}
                 aria-invalid={refusal.is_some().then_some("true")} enterkeyhint="send" autocapitalize="off"
-                autocomplete="off" autocorrect="off" spellcheck="false" {onkeydown} oninput={move |_| cleared.set(None)} />
+                autocomplete="off" autocorrect="off" spellcheck="false" {onkeydown} {value} {oninput} />
             <Select label={format!("Pick a statement for {name}")} {choices} value=""
                 onchange={move |text: String| _ = picked(&text)} />
         </div>

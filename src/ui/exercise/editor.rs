@@ -5,6 +5,7 @@ use std::rc::Rc;
 use interleave_exercise::{Edit, Form, begin, ring, starter};
 use yew::prelude::*;
 
+use crate::player::panes::Dialog;
 use crate::scenario::{FullScenario, parse_full};
 use crate::ui::state::store::{Command, Store, use_store};
 
@@ -33,21 +34,21 @@ fn current(store: &Store) -> FullScenario {
     store.read(|run| parse_full(&run.text()).unwrap_or_else(|_| run.source().scenario.clone()))
 }
 
-/// Opens or closes the form. A run that has none gives way to an exercise first.
+/// Opens or closes the form. A run that has none gives way to a new exercise, after a question unless
+/// it is an untouched free play.
 pub fn toggle(store: &Store) {
     let scenario = current(store);
     if scenario.asked.is_some() && Form::of(&scenario).is_some() {
         return store.send(Command::SetUp(!store.page().setting_up));
     }
-    store.send(Command::SetUp(true));
-    if let Some(text) = begin(&scenario) {
-        let is_story = store.read(|run| run.source().free_play.is_none());
-        let is_replaced = is_story && starter(scenario.entry.info.id).as_ref() == Some(&text);
+    let Some(text) = begin(&scenario) else { return };
+    if starter(scenario.entry.info.id).as_ref() != Some(&text) {
+        store.send(Command::SetUp(true));
         store.send(Command::Revise { text, what: "Set up an exercise".to_string() });
-        if is_replaced {
-            let notice = "This is a new exercise. Undo brings the scenario back.";
-            store.send(Command::Notify(notice.to_string(), false));
-        }
+    } else if store.read(|run| run.source().free_play.is_some() && !run.has_work()) {
+        store.send(Command::OpenExercise(text));
+    } else {
+        store.send(Command::Dialog(Some(Dialog::NewExercise)));
     }
 }
 
@@ -67,6 +68,8 @@ impl Editor {
         self.store.send(Command::Revise { text, what });
         if is_question {
             self.store.send(Command::Seek(step));
+        } else if let Some(dropped) = edit.dropped_questions(&old, &new) {
+            self.store.send(Command::OfferUndo(dropped));
         } else if let Some(moved) = ring::moved(&old, &new) {
             self.store.send(Command::Notify(moved, false));
         }

@@ -9,6 +9,7 @@ use crate::formats::picture;
 use crate::ui::components::canvas::Canvas;
 use crate::ui::components::modal::Modal;
 use crate::ui::components::public_address;
+use crate::ui::components::unsent::use_unsent;
 use crate::ui::figure::Figure;
 use crate::ui::hooks::browser;
 
@@ -25,11 +26,18 @@ pub fn Export(ExportProps { editor }: &ExportProps) -> Html {
             (Paper::of(&editor.scenario, run.session()), link.ok())
         })
     });
-    let blanks = use_state(Vec::<usize>::new);
-    let (values, question) = (moment.0.values(), moment.0.question(&blanks));
+    // The places of the values belong to one picture.
+    let field = format!("blanks {:x}", editor.store.scene().digest.unwrap_or_default());
+    let (unsent, values) = (use_unsent(), moment.0.values());
+    let chosen = unsent.get(&field).unwrap_or_default();
+    let blanks = chosen.split(' ').filter_map(|place| place.parse().ok());
+    let blanks: Vec<usize> = blanks.filter(|place| *place < values.len()).collect();
+    let question = moment.0.question(&blanks);
     let set = |new: Vec<usize>| {
-        let blanks = blanks.setter();
-        move |_: MouseEvent| blanks.set(new.clone())
+        let (unsent, field) = (unsent.clone(), field.clone());
+        move |_: MouseEvent| {
+            unsent.set(&field, &Vec::from_iter(new.iter().map(usize::to_string)).join(" "))
+        }
     };
     let toggled =
         |place| (0..values.len()).filter(|it| blanks.contains(it) != (*it == place)).collect();

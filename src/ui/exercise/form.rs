@@ -1,6 +1,5 @@
 //! The form of an exercise. Refused values stay in their fields, and count again with the next change.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use interleave_exercise::{Edit, Field, Form, KINDS, Key, Table, kind_of, starter};
@@ -8,21 +7,17 @@ use yew::prelude::*;
 
 use super::editor::Editor;
 use crate::ui::components::select::Select;
+use crate::ui::components::unsent::{UnsentHandle, use_unsent};
 use crate::ui::hooks::browser;
 use crate::ui::state::store::Command;
-
-/// What was typed, but is not in the text yet.
-#[derive(Default)]
-struct Draft {
-    values: Vec<(Key, String)>,
-    refusal: Option<String>,
-}
 
 #[derive(Clone)]
 struct Fields {
     editor: Editor,
-    draft: Rc<RefCell<Draft>>,
-    update: UseForceUpdateHandle,
+    form: Rc<Form>,
+    /// What was typed, but is not in the text yet.
+    unsent: UnsentHandle,
+    refusal: UseStateHandle<Option<String>>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -33,20 +28,20 @@ pub struct SetUpProps {
 #[component]
 pub fn SetUp(SetUpProps { editor }: &SetUpProps) -> Html {
     let form = use_memo(editor.clone(), |editor| Form::of(&editor.scenario).unwrap_or_default());
-    let draft = use_memo(editor.scenario.entry.info.id, |_| RefCell::<Draft>::default());
-    let fields = Fields { editor: editor.clone(), draft, update: use_force_update() };
-    let refusal = fields.draft.borrow().refusal.clone();
+    let (unsent, refusal) = (use_unsent(), use_state_eq(|| None));
+    let fields = Fields { editor: editor.clone(), form: form.clone(), unsent, refusal };
+    // Values from before the form was closed, or from before a reload, count again.
+    let opened = fields.clone();
+    use_effect_with(editor.scenario.entry.info.id, move |_| _ = opened.apply_draft());
+    let refusal = (*fields.refusal).clone();
     let on_discard = {
         let fields = fields.clone();
-        move |_| {
-            fields.draft.take();
-            fields.update.force_update();
-        }
+        move |_| fields.clear_draft()
     };
     let store = editor.store.clone();
     let on_kind = move |protocol: String| {
         if let Some(text) = starter(&protocol) {
-            store.send(Command::Revise { text, what: "Set up another exercise".to_string() });
+            store.send(Command::OpenExercise(text));
         }
     };
     let kinds = Vec::from(KINDS.map(|(id, label)| (id.to_string(), label.to_string())));
@@ -111,9 +106,8 @@ impl Fields {
     }
 
     fn control(&self, field: &Field, label: String, example: &str) -> Html {
-        let (key, draft) = (field.key, self.draft.borrow());
-        let typed = draft.values.iter().find(|(own, _)| *own == key).map(|(_, value)| value);
-        let value = typed.unwrap_or(&field.value).clone();
+        let (key, typed) = (field.key, self.unsent.get(&unsent_name(field.key)));
+        let value = typed.as_ref().unwrap_or(&field.value).clone();
         let (typing, submitting, written) = (self.clone(), self.clone(), field.value.clone());
         let oninput = move |event: InputEvent| {
             typing.keep(key, Some(browser::event_value(&event)).filter(|it| *it != written))
@@ -125,16 +119,29 @@ impl Fields {
         html! {
             <input type="text" aria-label={label} {value} placeholder={example.to_string()} maxlength="2000"
                 autocapitalize="off" autocomplete="off" spellcheck="false"
-                aria-invalid={(typed.is_some() && draft.refusal.is_some()).then_some("true")}
+                aria-invalid={(typed.is_some() && self.refusal.is_some()).then_some("true")}
                 {oninput}
                 onchange={onchange.reform(|event: Event| browser::event_value(&event))} />
         }
     }
 
     fn keep(&self, key: Key, value: Option<String>) {
-        let values = &mut self.draft.borrow_mut().values;
-        values.retain(|(own, _)| *own != key);
-        values.extend(value.map(|value| (key, value)));
+        match value {
+            Some(value) => self.unsent.set(&unsent_name(key), &value),
+            None => self.unsent.clear(&unsent_name(key)),
+        }
+    }
+
+    /// The values that were typed, but are not in the text yet.
+    fn draft(&self) -> Vec<(Key, String)> {
+        let Form { fields, nodes, more, .. } = &*self.form;
+        let all = fields.iter().chain(nodes.iter().chain(more).flat_map(|(_, row)| row));
+        all.filter_map(|it| Some((it.key, self.unsent.get(&unsent_name(it.key))?))).collect()
+    }
+
+    fn clear_draft(&self) {
+        self.draft().into_iter().for_each(|(key, _)| self.keep(key, None));
+        self.refusal.set(None);
     }
 
     fn submit(&self, key: Key, value: String) {
@@ -146,7 +153,6 @@ impl Fields {
         {
             self.keep(key, None);
         }
-        self.update.force_update();
     }
 
     fn on_press(&self, edit: Edit) -> Callback<MouseEvent> {
@@ -154,15 +160,23 @@ impl Fields {
         Callback::from(move |_| {
             fields.editor.attempt(&edit);
             fields.apply_draft();
-            fields.update.force_update();
         })
     }
 
     /// Returns false if the typed values are refused.
     fn apply_draft(&self) -> bool {
-        let values = self.draft.take().values;
-        let Err(why) = self.editor.apply(&Edit::Fill(values.clone())) else { return true };
-        self.draft.replace(Draft { values, refusal: Some(why) });
-        false
+        let values = self.draft();
+        if !values.is_empty()
+            && let Err(why) = self.editor.apply(&Edit::Fill(values))
+        {
+            self.refusal.set(Some(why));
+            return false;
+        }
+        self.clear_draft();
+        true
     }
+}
+
+fn unsent_name(key: Key) -> String {
+    format!("exercise {key:?}")
 }

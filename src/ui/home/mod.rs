@@ -1,13 +1,11 @@
 //! The living figure of the home page: the free plays of the five subjects. `site/hero.rs` writes the
 //! picture that stands in for it until the program has arrived.
 
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::components::verbs::Verbs;
 use super::hooks::browser;
 use super::state::store::{Command, Store, View, use_store};
-use crate::player::lab::links;
 use crate::player::panes::Dialog;
 use crate::scenario::free_play;
 
@@ -61,9 +59,8 @@ pub struct HomeBarProps {
 #[component]
 pub fn HomeBar(props: &HomeBarProps) -> Html {
     let (view, store) = (&props.view, use_store());
-    let on_continue = use_callback(store.clone(), |_: MouseEvent, store| {
-        spawn_local(continue_in_laboratory(store.clone()))
-    });
+    let on_continue =
+        use_callback(store.clone(), |_: MouseEvent, store| store.continue_in_laboratory());
     html! {
         <section class="home-bar" aria-label="Story">
             <p id="narration">{view.caption.as_ref().map(|caption| caption.text.to_string())}</p>
@@ -84,21 +81,5 @@ pub fn HomeBar(props: &HomeBarProps) -> Html {
                 </button>
             </div>
         </section>
-    }
-}
-
-async fn continue_in_laboratory(store: Store) {
-    links::PART.load().await;
-    let Some(links) = links::get() else {
-        return store
-            .send(Command::Notify("Could not load the laboratory. Try again.".into(), true));
-    };
-    let query = if store.scene().playing { "?autoplay=1" } else { "" };
-    match store.read(links.share) {
-        Ok(shared) => {
-            let address = format!("{}{query}{}", browser::laboratory(), shared.fragment);
-            _ = browser::window().map(|window| window.location().assign(&address));
-        }
-        Err(why) => store.send(Command::Notify(why, true)),
     }
 }

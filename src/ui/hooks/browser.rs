@@ -88,7 +88,8 @@ pub fn fragment_names_element() -> bool {
     hash().strip_prefix('#').filter(|id| !id.is_empty()).and_then(element).is_some()
 }
 
-fn hash() -> String {
+/// The fragment of the address, with its hash mark, whatever it names.
+pub fn hash() -> String {
     window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 

@@ -11,6 +11,7 @@ use crate::scenario::{Document, Scenario, parse};
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::choice::Choice;
 use crate::ui::components::files::file_name;
+use crate::ui::components::unsent::{UnsentHandle, use_unsent};
 use crate::ui::components::warnings::warnings;
 use crate::ui::hooks::browser;
 use crate::ui::hooks::worker::{self, Running};
@@ -26,11 +27,12 @@ const NOTHING: &str = "nothing";
 /// The figure that is plotted at first.
 const FIRST_FIGURE: &str = "p99";
 
-/// What the user has entered.
+/// The names of the horizontal axis and of the lines among the unsent texts. Each is `word=values`.
+const AXES: [&str; 2] = ["sweep over", "sweep lines"];
+
+/// What the user has chosen.
 #[derive(Clone, PartialEq)]
 struct Form {
-    /// For the horizontal axis and for the lines: the place of a word in its list, and the values.
-    axes: [(usize, String); 2],
     seeds: usize,
     figure: usize,
 }
@@ -72,11 +74,8 @@ pub struct SweepProps {
 pub fn Sweep(props: &SweepProps) -> Html {
     let store = use_store();
     let origin = use_memo((), |()| origin(&store));
+    let unsent = use_unsent();
     let form = use_state(|| Form {
-        axes: [
-            (0, origin.as_ref().as_ref().map(|it| proposed_rates(&it.1)).unwrap_or_default()),
-            (0, String::new()),
-        ],
         seeds: 1,
         figure: FIGURES.iter().position(|it| it.name == FIRST_FIGURE).unwrap_or(0),
     });
@@ -90,7 +89,17 @@ pub fn Sweep(props: &SweepProps) -> Html {
     };
 
     let words = [settings(scenario), [&[NOTHING.to_string()], &settings(scenario)[..]].concat()];
-    let chosen = words.iter().zip(&form.axes).map(|(words, (at, values))| (&*words[*at], values));
+    let entered = |place: usize| {
+        let text = unsent.get(AXES[place])?;
+        let (word, values) = text.split_once('=')?;
+        Some((words[place].iter().position(|it| it == word)?, values.to_string()))
+    };
+    let axes = [
+        entered(0).unwrap_or_else(|| (0, proposed_rates(scenario))),
+        entered(1).unwrap_or_default(),
+    ];
+    let row = |place: usize, names| axis(&unsent, AXES[place], &axes[place], &words[place], names);
+    let chosen = words.iter().zip(&axes).map(|(words, (at, values))| (&*words[*at], values));
     let over = chosen.filter(|(word, _)| *word != NOTHING).map(|(word, it)| format!("{word}={it}"));
     let request = Request { text: text.clone(), over: over.collect(), seeds: SEEDS[form.seeds].0 };
     let onclick = {
@@ -110,8 +119,8 @@ pub fn Sweep(props: &SweepProps) -> Html {
                   or write a range with its step: 100..500:100."}
             </p>
             <fieldset class="gaps" disabled={is_running}>
-                {axis(&form, 0, &words[0], ("sweep-over", "Vary", "Values to vary"))}
-                {axis(&form, 1, &words[1], ("sweep-lines", "Compare", "Values to compare"))}
+                {row(0, ("sweep-over", "Vary", "Values to vary"))}
+                {row(1, ("sweep-lines", "Compare", "Values to compare"))}
                 <div class="setting">
                     <Choice id="sweep-seeds" label="Seeds" words={SEEDS.map(|it| it.1).to_vec()}
                         chosen={form.seeds} onchoose={change(&form, |form, at| form.seeds = at)} />
@@ -185,16 +194,19 @@ fn change<T>(form: &UseStateHandle<Form>, set: impl Fn(&mut Form, T) + 'static) 
 
 /// A list of settings, and the field for the values of the chosen one.
 fn axis(
-    form: &UseStateHandle<Form>,
-    place: usize,
+    unsent: &UnsentHandle,
+    field: &'static str,
+    entered: &(usize, String),
     words: &[String],
     (id, label, values_label): (&'static str, &'static str, &'static str),
 ) -> Html {
-    let (chosen, values) = form.axes[place].clone();
-    let onchoose = change(form, move |form, at| form.axes[place] = (at, String::new()));
-    let oninput = change(form, move |form, event: InputEvent| {
-        form.axes[place].1 = browser::event_value(&event)
+    let (chosen, values) = entered.clone();
+    let (unsent, all) = (unsent.clone(), words.to_vec());
+    let set = Callback::from(move |(at, values): (usize, String)| {
+        unsent.set(field, &format!("{}={values}", all[at]));
     });
+    let onchoose = set.reform(|at| (at, String::new()));
+    let oninput = set.reform(move |event: InputEvent| (chosen, browser::event_value(&event)));
     html! {
         <div class="setting">
             <Choice {id} {label} names={words.to_vec()} {chosen} {onchoose} />

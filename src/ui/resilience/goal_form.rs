@@ -7,6 +7,7 @@ use crate::scenario::units::{read_share, read_time, show_share};
 use crate::sim::meter::Metric;
 use crate::types::Span;
 use crate::ui::components::button::SmallButton;
+use crate::ui::components::unsent::use_unsent;
 use crate::ui::hooks::browser;
 use interleave_analysis::resilience::{Goal, spaced};
 
@@ -32,6 +33,9 @@ struct Entered {
 #[component]
 pub fn GoalForm(props: &GoalFormProps) -> Html {
     let GoalFormProps { fact, onclose } = props;
+    let unsent = use_unsent();
+    let goal = Goal::Load(fact.clone()).expect();
+    let fields = ["percent", "bound"].map(|name| format!("goal {goal} {name}"));
     let entered = use_state(|| {
         let percent = fact.metric.quantile().map(show_share).unwrap_or_default().replace('%', "");
         let bound = if fact.is_share {
@@ -39,16 +43,27 @@ pub fn GoalForm(props: &GoalFormProps) -> Html {
         } else {
             Span(fact.value).to_string()
         };
-        Entered { percent, bound: spaced(&bound), recent: fact.recent, error: None }
+        let percent = unsent.get(&fields[0]).unwrap_or(percent);
+        let bound = unsent.get(&fields[1]).unwrap_or_else(|| spaced(&bound));
+        Entered { percent, bound, recent: fact.recent, error: None }
     });
+    let onclose = {
+        let (unsent, fields) = (unsent.clone(), fields.clone());
+        onclose.reform(move |goal| {
+            fields.iter().for_each(|field| unsent.clear(field));
+            goal
+        })
+    };
     let first = use_node_ref();
     use_effect_with(first.clone(), |first| first.cast().iter().for_each(browser::focus_element));
 
     let change = |set: fn(&mut Entered, String)| {
-        let entered = entered.clone();
+        let (entered, unsent, fields) = (entered.clone(), unsent.clone(), fields.clone());
         move |event: InputEvent| {
             let mut changed = Entered { error: None, ..(*entered).clone() };
             set(&mut changed, browser::event_value(&event));
+            unsent.set(&fields[0], &changed.percent);
+            unsent.set(&fields[1], &changed.bound);
             entered.set(changed);
         }
     };

@@ -22,6 +22,7 @@ use crate::sim::memory;
 use crate::spec::Consistency;
 use crate::ui::components::choice::Choice;
 use crate::ui::components::code::with_code;
+use crate::ui::components::unsent::use_unsent;
 use crate::ui::hooks::browser;
 
 /// The check starts when typing has paused for this long, in milliseconds.
@@ -29,6 +30,9 @@ const PAUSE_MS: u32 = 250;
 
 /// A history with up to this many calls is explained so soon that its verdict alone would flicker.
 const FEW_CALLS: usize = 100;
+
+/// The name of the initial values among the unsent texts.
+const INITIAL: &str = "initial values";
 
 /// What the reader has said about a history.
 #[derive(Clone, Default, PartialEq)]
@@ -71,7 +75,10 @@ pub struct HistoryProps {
 #[component]
 pub fn History(props: &HistoryProps) -> Html {
     let settings = use_state(Settings::default);
-    let verdict = use_verdict(props.text.clone(), (*settings).clone());
+    let unsent = use_unsent();
+    let initial = unsent.get(INITIAL).unwrap_or_default();
+    let all = Settings { initial: initial.clone(), ..(*settings).clone() };
+    let verdict = use_verdict(props.text.clone(), all);
     let mut words = vec!["linearizable or serializable"];
     words.extend(Consistency::ALL.iter().map(|model| model.title));
 
@@ -79,12 +86,7 @@ pub fn History(props: &HistoryProps) -> Html {
         let settings = settings.clone();
         move |promise| settings.set(Settings { promise, ..(*settings).clone() })
     };
-    let oninput = {
-        let settings = settings.clone();
-        move |event: InputEvent| {
-            settings.set(Settings { initial: browser::event_value(&event), ..(*settings).clone() });
-        }
-    };
+    let oninput = move |event: InputEvent| unsent.set(INITIAL, &browser::event_value(&event));
     let onchange = {
         let settings = settings.clone();
         let failed_cas_mismatches = !settings.failed_cas_mismatches;
@@ -98,7 +100,7 @@ pub fn History(props: &HistoryProps) -> Html {
                 <label>
                     {"Initial values"}
                     <input type="text" id="history-initial" spellcheck="false" autocomplete="off"
-                        placeholder="nil, or 0, or x=5 y=7" value={settings.initial.clone()} {oninput} />
+                        placeholder="nil, or 0, or x=5 y=7" value={initial} {oninput} />
                 </label>
             </div>
             <label class="check">

@@ -4,22 +4,26 @@
 //! into an address are in the state of the same entry of the browser's history: a text that is too
 //! long for a link, and a draft that does not run. So both are restored after a reload and by the
 //! browser's Back. Both are also in the storage of the browser ([`storage`]), where another tab can
-//! find them. That state also has the run's other branches, for a reload.
+//! find them. That state also has the run's other branches, and the user's unsent input.
+//!
+//! The address of the home page names the page, so there the link to the run is in that state too.
 //!
 //! If the page stopped unexpectedly, the run may be the cause. Then the page does not start it
 //! again, but offers its text.
 
 use std::cell::{Cell, RefCell};
+use std::rc::Rc;
 
 use gloo_events::EventListener;
 use js_sys::{Array, Reflect};
-use wasm_bindgen::JsValue;
+use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
 use super::{Command, Store, storage};
-use crate::player::lab::links;
+use crate::player::run::stored;
 use crate::player::script::ParsedScript;
 use crate::player::source::{self, OpenError, Opened};
+use crate::player::unsent::Unsent;
 use crate::scenario::link;
 use crate::ui::hooks::browser;
 
@@ -42,8 +46,8 @@ pub(super) struct Address {
     waits: Cell<bool>,
     /// Whether there are actions that the address does not contain yet.
     unsaved: Cell<bool>,
-    /// The fragment that the page has last written or opened.
-    known: RefCell<String>,
+    /// The fragment that the page has last written or opened; `None` until the address is opened.
+    known: RefCell<Option<String>>,
     /// Whether the last text that did not open came from the address, and not from a file or a dialog.
     has_error: Cell<bool>,
     /// The number of the run's text in the storage of the browser, if it is too long for a link.
@@ -56,7 +60,7 @@ impl Address {
             saved_at: Cell::new(f64::NEG_INFINITY),
             waits: Cell::new(false),
             unsaved: Cell::new(false),
-            known: RefCell::new(browser::fragment()),
+            known: RefCell::new(Some(browser::fragment())),
             has_error: Cell::new(has_error),
             storage_id: Cell::new(own_number()),
         }
@@ -74,7 +78,8 @@ pub(super) enum History {
     Restore,
 }
 
-/// The state of an entry of the browser's history, besides its address.
+/// The state of an entry of the browser's history, besides its address. It is stored as an array:
+/// `[text, draft, offered, ...branches, [link, playing, ...unsent]]`. The inner array may be missing.
 #[derive(Default)]
 struct Entry {
     /// The text of the run, if it is too long for a link or only offered.
@@ -83,8 +88,14 @@ struct Entry {
     draft: Option<String>,
     /// True if the text is only offered, because the page stopped while it ran.
     offered: bool,
-    /// The branches of the run, if it has several.
+    /// The [`stored`] run, if it has several branches or is too long for a link.
     branches: Vec<String>,
+    /// The link to the run, if the address is that of the home page.
+    link: Option<String>,
+    /// Whether the run was playing on the home page.
+    playing: Option<bool>,
+    /// The input of dialogs and forms.
+    unsent: Unsent,
 }
 
 impl Entry {
@@ -99,18 +110,58 @@ impl Entry {
         let offered = state.get(2).is_truthy();
         let branches =
             (3..state.length()).filter_map(|index| state.get(index).as_string()).collect();
-        Entry { text: state.get(0).as_string(), draft: state.get(1).as_string(), offered, branches }
+        let rest = state.at(-1).dyn_into::<Array>().unwrap_or_default();
+        let pair = |index| Some((rest.get(index).as_string()?, rest.get(index + 1).as_string()?));
+        Entry {
+            text: state.get(0).as_string(),
+            draft: state.get(1).as_string(),
+            offered,
+            branches,
+            link: rest.get(0).as_string(),
+            playing: rest.get(1).as_bool(),
+            unsent: (2..rest.length()).step_by(2).filter_map(pair).collect(),
+        }
+    }
+
+    /// Stores the state and the link to the run in the current entry.
+    fn write(self, link: &str) {
+        match is_home() {
+            true => Entry { link: Some(link.to_string()), ..self }.write_at(&browser::hash()),
+            false => self.write_at(link),
+        }
     }
 
     /// Stores the state in the current entry, and sets its address.
-    fn write(self, fragment: &str) {
+    fn write_at(self, fragment: &str) {
         let text = |text: Option<String>| text.map_or(JsValue::NULL, JsValue::from);
         let state = Array::of3(&text(self.text), &text(self.draft), &self.offered.into());
         for branch in self.branches {
             state.push(&branch.into());
         }
+        let rest = Array::of2(&text(self.link), &self.playing.into());
+        for (field, text) in self.unsent.iter() {
+            rest.push(&field.into());
+            rest.push(&text.into());
+        }
+        state.push(&rest);
         browser::replace_entry(fragment, &state);
     }
+}
+
+/// The link to the run of the current entry. Empty if there is none.
+pub fn link() -> String {
+    let fragment = browser::fragment();
+    if fragment.is_empty() && is_home() { Entry::read().link.unwrap_or_default() } else { fragment }
+}
+
+/// Whether the run of the current entry was playing, if it comes from the home page.
+pub fn was_playing() -> Option<bool> {
+    Entry::read().playing
+}
+
+/// The unsent input of the current entry.
+pub fn unsent() -> Unsent {
+    Entry::read().unsent
 }
 
 /// The text of a fragment.
@@ -118,14 +169,14 @@ pub fn text_of(fragment: &str) -> Option<String> {
     match storage::number(fragment) {
         Some(number) => Entry::read().text.or_else(|| storage::find(number)),
         None if fragment == TOO_LONG => Entry::read().text,
-        None => (links::get()?.text_of)(fragment),
+        None => link::text_of(fragment),
     }
 }
 
 /// Opens the run of the address, if it names one and its engine is loaded. The error is for a run
 /// that does not open, or that is only offered because the page stopped while it ran.
 pub fn open(is_loaded: bool) -> Option<Result<Opened, OpenError>> {
-    let (fragment, entry) = (browser::fragment(), Entry::read());
+    let (fragment, entry) = (link(), Entry::read());
     let text = text_of(&fragment);
     if (ended_badly() || entry.offered)
         && let Some(text) = text
@@ -135,13 +186,15 @@ pub fn open(is_loaded: bool) -> Option<Result<Opened, OpenError>> {
     }
     // A bare `#` or `#/` names nothing.
     let linked = text.is_some() || !fragment.trim_start_matches(['#', '/']).is_empty();
-    let links = links::get().filter(|_| linked && is_loaded)?;
+    if !linked || !is_loaded {
+        return None;
+    }
     let opened = stored_text(&fragment).and_then(|stored| match stored {
         Some(text) => source::open_text(&text),
-        None => (links.open)(&fragment),
+        None => source::open_fragment(&fragment),
     });
-    Some(opened.map(|opened| match (links.open_branches)(&entry.branches) {
-        Some(all) => Opened { at: opened.at, ..all },
+    Some(opened.map(|opened| match stored::open(&entry.branches) {
+        Some(all) => Opened { at: opened.at.or(all.at), ..all },
         None => opened,
     }))
 }
@@ -188,12 +241,9 @@ pub fn own_number() -> Option<u32> {
 }
 
 /// The draft of the script editor at the current address.
-pub fn draft() -> Option<std::rc::Rc<ParsedScript>> {
+pub fn draft() -> Option<Rc<ParsedScript>> {
     let stored = || storage::draft(&browser::fragment()).filter(|_| !browser::is_framed());
-    Entry::read()
-        .draft
-        .or_else(stored)
-        .map(|text| std::rc::Rc::new(ParsedScript::read(text.into())))
+    Entry::read().draft.or_else(stored).map(|text| Rc::new(ParsedScript::read(text.into())))
 }
 
 fn offer(text: &str) -> OpenError {
@@ -208,7 +258,7 @@ fn offer(text: &str) -> OpenError {
 /// Returns true if the page was reloaded after it had stopped unexpectedly: by an error, or because
 /// the browser ended it. From now on the tab's storage records whether this page is left normally.
 fn ended_badly() -> bool {
-    let whole = is_lab() && !browser::is_framed();
+    let whole = keeps_run() && !browser::is_framed();
     let Some(window) = browser::window().filter(|_| whole) else { return false };
     let Ok(Some(storage)) = window.session_storage() else { return false };
     let open = matches!(storage.get_item(OPEN), Ok(Some(_)));
@@ -233,6 +283,15 @@ fn is_lab() -> bool {
     browser::root_attribute_is("data-place", "lab")
 }
 
+fn is_home() -> bool {
+    browser::root_attribute_is("data-place", "home")
+}
+
+/// Returns true if the entry of the browser's history holds the run. A lesson keeps its own.
+fn keeps_run() -> bool {
+    is_lab() || is_home()
+}
+
 /// Returns true if the page may add entries to the browser's history. A frame shares its history
 /// with the embedding page.
 pub fn owns_history() -> bool {
@@ -244,16 +303,24 @@ impl Store {
     /// Other commands stay as they are.
     pub(super) fn prepare_history(&self, command: Command) -> (Command, History) {
         // If the repair dialog shows the address, its result replaces that address.
-        let repairs = self.page().broken.is_some() && self.0.address.has_error.get();
+        let repairs = self.repairs_address();
         let history = match &command {
-            Command::OpenText(_) if repairs => History::Replace,
-            // The address may hold other work, for example from while this link was loading.
-            Command::OpenFragment(link) if repairs || *link == browser::fragment() => {
+            // Offered work that the user declines stays reachable by Back.
+            Command::Dialog(None) if repairs && Entry::read().offered && !browser::is_framed() => {
+                browser::push_address();
+                return (command, History::Replace);
+            }
+            Command::OpenText(text) if repairs && Entry::read().text.as_ref() == Some(text) => {
                 History::Restore
             }
+            Command::OpenText(_) | Command::Repair(_) if repairs => History::Replace,
+            // The address may hold other work, for example from while this link was loading.
+            Command::OpenFragment(opened) if repairs || *opened == link() => History::Restore,
             Command::OpenText(_)
             | Command::OpenFragment(_)
             | Command::OpenLibrary(_)
+            | Command::OpenExercise(_)
+            | Command::Repair(_)
             | Command::Rerun(_) => History::Push,
             _ => return (command, History::Replace),
         };
@@ -268,12 +335,25 @@ impl Store {
             self.accept_address();
         }
 
-        let Command::OpenFragment(link) = command else { return (command, history) };
-        match stored_text(&link) {
-            Ok(Some(text)) => (Command::OpenText(text), history),
-            Ok(None) => (Command::OpenFragment(link), history),
-            Err(error) => (Command::Repair(error), history),
+        let is_entry = history == History::Restore
+            && !matches!(&command, Command::OpenFragment(opened) if *opened != link());
+        let command = match command {
+            Command::OpenFragment(link) => match stored_text(&link) {
+                Ok(Some(text)) => Command::OpenText(text),
+                Ok(None) => Command::OpenFragment(link),
+                Err(error) => Command::Repair(error),
+            },
+            other => other,
+        };
+        match is_entry {
+            true => (Command::Reopen(Entry::read().branches, Rc::new(command)), history),
+            false => (command, history),
         }
+    }
+
+    /// Returns true if the repair dialog shows the text of the address.
+    fn repairs_address(&self) -> bool {
+        self.page().broken.is_some() && self.0.address.has_error.get()
     }
 
     /// Saves a run that was just opened.
@@ -286,8 +366,19 @@ impl Store {
         if let Some(draft) = restores.then(draft).flatten() {
             self.execute(Command::RestoreDraft(draft));
         }
+        if restores {
+            self.execute(Command::RestoreUnsent(unsent()));
+        }
         self.0.address.saved_at.set(f64::NEG_INFINITY);
         self.save_hash();
+    }
+
+    /// Leaves the run, as it was last saved, in an entry of its own.
+    pub(super) fn keep_in_history(&self) {
+        if owns_history() {
+            browser::push_address();
+            self.0.address.storage_id.set(None);
+        }
     }
 
     /// Records where a text that did not open came from.
@@ -305,7 +396,7 @@ impl Store {
     /// If the last save was too recent, it is delayed.
     pub(super) fn save_hash(&self) {
         let (seeking, playing) = self.read(|run| (run.seeking(), run.playing()));
-        if seeking || !is_lab() || self.is_navigating() {
+        if seeking || !keeps_run() || self.is_navigating() {
             return;
         }
         let every = match (self.0.address.unsaved.get(), playing) {
@@ -331,12 +422,12 @@ impl Store {
     /// Returns true if the address names another run or the home page, which is not open yet, for
     /// example just after Back. Saving the current run would overwrite it.
     fn is_navigating(&self) -> bool {
-        browser::fragment() != *self.0.address.known.borrow()
+        Some(browser::fragment()) != *self.0.address.known.borrow()
     }
 
     /// Records that the page has handled the current address, and may overwrite it.
     fn accept_address(&self) {
-        self.0.address.known.replace(browser::fragment());
+        self.0.address.known.replace(Some(browser::fragment()));
     }
 
     /// Puts the run back into the address, after a jump to an element has replaced it.
@@ -367,18 +458,38 @@ impl Store {
 
     /// Saves the run at once, unless the address names something else.
     pub fn save_at_once(&self) {
-        if is_lab() && !self.is_navigating() {
+        if keeps_run() && !self.is_navigating() {
             self.write_address();
+        }
+    }
+
+    /// Goes from the home page to the laboratory, with the run and all its branches.
+    pub fn continue_in_laboratory(&self) {
+        self.save_at_once();
+        let (link, entry) = self.entry();
+        // This adds an entry to the history. Then `boot.js` loads the page again, as the laboratory.
+        if browser::window().is_some_and(|window| window.location().set_hash(&link).is_ok()) {
+            entry.write_at(&link);
         }
     }
 
     /// Saves the run in the address at once.
     fn write_address(&self) {
-        let Some(links) = links::get() else { return };
         self.0.address.saved_at.set(browser::now_ms());
         self.0.address.unsaved.set(false);
+        let (link, entry) = match self.repairs_address() {
+            // The run behind the dialog is not that of the address.
+            true => (link(), Entry { unsent: self.page().unsent.clone(), ..Entry::read() }),
+            false => self.entry(),
+        };
+        entry.write(&link);
+        self.accept_address();
+    }
+
+    /// Returns the link to the run, and the state that belongs to it. Stores what other tabs need.
+    fn entry(&self) -> (String, Entry) {
         let draft = self.page().script.pending_draft().map(|script| script.text.to_string());
-        let (fragment, text) = match self.read(links.share) {
+        let (fragment, text) = match self.read(|run| run.share(true)) {
             Ok(shared) => (shared.fragment, None),
             Err(_) => {
                 let text = self.read(|run| run.text());
@@ -393,8 +504,10 @@ impl Store {
         if !browser::is_framed() && (draft.is_some() || Entry::read().draft.is_some()) {
             storage::save_draft(&fragment, draft.as_deref());
         }
-        let branches = self.read(|run| (links.store_branches)(run));
-        Entry { text, draft, offered: false, branches }.write(&fragment);
-        self.accept_address();
+        let is_all_in_link = text.is_none() && self.scene().branches.len() == 1;
+        let branches = if is_all_in_link { Vec::new() } else { self.read(|run| run.stored()) };
+        let playing = is_home().then(|| self.scene().playing);
+        let unsent = self.page().unsent.clone();
+        (fragment, Entry { text, draft, branches, playing, unsent, ..Entry::default() })
     }
 }

@@ -15,6 +15,7 @@ impl Store {
         let store = self.clone();
         match effect {
             Effect::ClaimAddress => self.claim_address(),
+            Effect::KeepInHistory => self.keep_in_history(),
             Effect::Save => self.save_hash(),
             Effect::SaveAction => self.save_action(),
             Effect::Opened => self.save_opened(history),

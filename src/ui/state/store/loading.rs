@@ -14,7 +14,6 @@ use crate::on_demand::{Part, part};
 use crate::player::choices::STACKS;
 use crate::player::form::FormCommand;
 use crate::player::lab::forms::FORMS;
-use crate::player::lab::links;
 use crate::player::panes::Dialog;
 use crate::player::script;
 use crate::player::shell::Notice;
@@ -112,8 +111,7 @@ pub async fn load_for_link(link: &str) -> bool {
         Some(id) => library::load_for(&id).await,
         None => true,
     };
-    let can_read = link.is_empty() || links::PART.load().await;
-    has_text && can_read && load_for_text(&address::text_of(link).unwrap_or_default()).await
+    has_text && load_for_text(&address::text_of(link).unwrap_or_default()).await
 }
 
 /// Returns true if only the library, which is not loaded, can know the scenario.
@@ -145,10 +143,6 @@ impl Store {
             && link::lesson_id(link).is_some()
         {
             return self.open_lesson(link.clone());
-        }
-
-        if matches!(command, Command::OpenFragment(_)) && links::get().is_none() {
-            return self.send_after("the link".to_string(), links::PART.load(), command);
         }
 
         let needs_forms = match command {
@@ -256,9 +250,10 @@ impl Store {
     /// Returns the scenario text that a command would run.
     fn text_to_run(&self, command: &Command) -> Option<String> {
         match command {
-            Command::OpenText(text) | Command::Rerun(text) | Command::Revise { text, .. } => {
-                Some(text.clone())
-            }
+            Command::OpenText(text)
+            | Command::OpenExercise(text)
+            | Command::Rerun(text)
+            | Command::Revise { text, .. } => Some(text.clone()),
             Command::OpenFragment(link) => address::text_of(link),
             Command::Present(shown) => Some(shown.scenario.to_string()),
             Command::OpenLibrary(id) => library::find(id).map(|entry| entry.text.to_string()),

@@ -103,6 +103,7 @@ impl Store {
     /// Creates the store with a run and the state of the page.
     pub fn new(opened: Opened, mut shell: Shell) -> Store {
         shell.script.set_draft(address::draft());
+        shell.unsent = address::unsent();
         let address = Address::new(shell.broken.is_some());
         let mut lab = Lab::new(opened, shell, browser::now_ms);
         crash_screen::set_scenario(lab.read().text());
