@@ -90,7 +90,8 @@ pub fn fragment_names_element() -> bool {
     hash().strip_prefix('#').filter(|id| !id.is_empty()).and_then(element).is_some()
 }
 
-fn hash() -> String {
+/// The fragment of the address, with its hash mark, whatever it names.
+pub fn hash() -> String {
     part_from('#', &address())
 }
 
