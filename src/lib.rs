@@ -31,7 +31,7 @@
 //! | draw or export a run | [`draw`], [`formats`] |
 //!
 //! This crate holds the two front ends, and re-exports the library from the crates under `crates`.
-//! Only what it documents is promised; see `docs/reference/compatibility.md`.
+//! The library may change in any release; see `docs/reference/compatibility.md`.
 
 #[doc(inline)]
 pub use interleave_model::{spec, types, view};

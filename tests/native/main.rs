@@ -10,7 +10,7 @@
 //! - `tests/golden`: traces, pictures, checksums and other expected output.
 //! - `tests/regressions`: scenarios that once showed a bug in an engine.
 //! - `tests/data`: results of other programs; see its `README.md`.
-//! - `tests/links`, `tests/releases`, `tests/public_api`: what the releases have promised.
+//! - `tests/links`, `tests/releases`: what people stored with each release.
 //! - `tests/fuzz_inputs.rs`, `tests/worst_cases.rs`: damaged input, and settings at their limits.
 //! - `tests/nodes`: correct and wrong Maelstrom programs. Their tests are skipped without Go 1.21,
 //!   Python 3 or the Rust target `wasm32-wasip1`.
@@ -28,11 +28,11 @@ mod chord;
 mod client_histories;
 mod code_tasks;
 mod command_line;
-mod companions;
 mod compatibility;
 mod completion;
 mod coordinator_crash;
 mod course;
+mod declarations;
 mod design_engine;
 mod design_edits;
 mod diagram;

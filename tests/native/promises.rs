@@ -1,6 +1,7 @@
 //! A property holds, is violated or is not promised, and a verdict says only what is known.
 
-use interleave::scenario::{Scenario, parse};
+use interleave::draw::FullScene;
+use interleave::scenario::{Scenario, parse, parse_full};
 use interleave::sim::session::{Session, Watch};
 use interleave::types::{MILLISECOND, SECOND};
 use serde_json::{Value, json};
@@ -151,4 +152,18 @@ fn a_message_that_the_broker_drops_is_not_promised() {
 fn the_messages_of_a_queue_that_has_lost_its_disk_are_not_kept() {
     let text = include_str!("../regressions/design/queue-loses-its-disk.scenario");
     assert_eq!(state(&*played(text, Watch::PROPERTIES), "messages_kept"), "not promised");
+}
+
+#[test]
+fn runs_and_scenes_say_which_properties_are_promised() {
+    for (lines, given_up) in [
+        ("", &[][..]),
+        ("clients key=off", &["paid_once"]),
+        ("clients key=off\nbeside idempotence", &["paid_once"]),
+    ] {
+        let full = parse_full(&format!("interleave 1\nidempotence\n{lines}\n")).expect(lines);
+        let scene = FullScene::of(&*full.start(Watch::ALL).expect("a run"), "");
+        let verdicts = scene.full_verdicts.iter().filter(|verdict| !verdict.is_promised);
+        assert_eq!(Vec::from_iter(verdicts.map(|verdict| verdict.property.id)), given_up);
+    }
 }

@@ -14,7 +14,7 @@ fn entries(folder: &Path) -> Vec<PathBuf> {
 }
 
 /// The file of every regression scenario.
-pub fn files() -> impl Iterator<Item = PathBuf> {
+fn files() -> impl Iterator<Item = PathBuf> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/regressions");
     entries(&root).into_iter().flat_map(|folder| entries(&folder))
 }

@@ -25,7 +25,7 @@
 //! - Parameters and messages of embeds: `releases/words.txt` and `browser/embed.test.mjs`.
 //! - Practice problems: `golden/practice.txt`. Lessons and result links name a problem only by its
 //!   kind, level and seed, so a generated problem must never change.
-//! - Rust: `public_api`.
+//! - The tutorial's Rust: `native/tutorial`.
 //!
 //! Each run tests the released code tasks again, which takes many minutes without
 //! `--features wasmtime`.
@@ -34,7 +34,6 @@ mod commands;
 mod courses;
 mod digests;
 mod editions;
-mod internal;
 mod lessons;
 mod runs;
 mod stored;

@@ -41,10 +41,9 @@ pub fn run(suite: &mut Suite) {
     suite.run("lints", &mut clippy(cargo, "--workspace --all-targets"));
 }
 
-/// Uses the macros that the development page has compiled. The guard of the Rust interface has checks
-/// that only this target compiles.
+/// Uses the macros that the development page has compiled.
 pub fn run_for_page(suite: &mut Suite) {
-    let page = format!("--profile=page-dev --target={WASM_TARGET} --lib --bins --test=public_api");
+    let page = format!("--profile=page-dev --target={WASM_TARGET} --lib --bins");
     suite.run("lints of the page", &mut clippy(cargo, &page));
 }
 

@@ -22,7 +22,7 @@
 //!
 //! `docs/contributing/adding-a-protocol.md` is a tutorial, and `tests/native/laws/mod.rs` has a
 //! checklist. An engine in another crate runs scenarios with `Entry::of` and `parse_full_with`, as
-//! in `tests/public_api/own_protocol.rs`.
+//! in `tests/native/tutorial/mod.rs`.
 //!
 //! - Use the paper's names, such as `RequestVote`. In the module comment, name the paper's
 //!   sections, and list every omission and difference.
@@ -42,7 +42,6 @@
 //!
 //! The trait gains no further methods. A new hook is a field of a value that groups the hooks of
 //! one concern, and that an engine sets as one constant, such as `FRESH_COMMAND` or `DASHBOARD`.
-//! Programs must not be able to build that value with a literal, so that it can gain fields.
 
 mod context;
 mod hosting;

@@ -1,20 +1,11 @@
-//! What the generator cannot check: the syntax and the expansion of the macros, and a function with
-//! a bound that has no public path.
+//! The macros of `sim::declare` accept every form of a declaration, and build the right tables.
 
-use interleave::check::History;
-use interleave::exchange::jepsen::recording::Recording;
-use interleave::service::{Consensus, KeyValue};
 use interleave::sim::info::{
     ClockForm, ClockInfo, FlawInfo, Importance, MarkKind, MessageInfo, NoteInfo, ParamInfo,
     ParamKind, ParamValue, Params, PropertyInfo, PropertyKind, TimerInfo,
 };
 use interleave::sim::keys::{Choice, Count, Duration, Flag, Key, Range};
 use interleave::sim::protocol::TimerTag;
-
-type Calls<S> = fn(&Recording) -> Result<History<S>, String>;
-
-const _: Calls<KeyValue> = Recording::calls::<KeyValue>;
-const _: Calls<Consensus> = Recording::calls::<Consensus>;
 
 interleave::timers! {
     /// Attributes and a visibility are passed on.
