@@ -116,6 +116,6 @@ pub fn below(folder: &Path) -> Vec<PathBuf> {
 pub fn pages() -> Vec<Page> {
     let docs = below(Path::new("docs")).into_iter();
     let docs = docs.filter(|path| path.extension().is_some_and(|extension| extension == "md"));
-    let others = ["README.md", "examples/README.md", "tests/data/README.md"].map(PathBuf::from);
-    others.into_iter().chain(docs).map(Page::read).collect()
+    let others = ["README.md", "CHANGELOG.md", "examples/README.md", "tests/data/README.md"];
+    others.into_iter().map(PathBuf::from).chain(docs).map(Page::read).collect()
 }
