@@ -1,11 +1,12 @@
 // Compares the builds and tests of HEAD with those of an earlier commit, and the speed of the two kernels.
+// It says which budgets are kept.
 // It needs an idle Linux machine. Run `cargo xtask build` once before, so that the tools are installed.
 //
-//   node benches/builds.mjs [--baseline COMMIT] [--only install,kernel,serve,engine,page,test,ci,all] [--suite SECONDS]
+//   node benches/builds.mjs [--baseline COMMIT] [--only lines,install,kernel,serve,engine,page,test,ci,all] [--suite SECONDS]
 //
 // Each measurement starts in a fresh clone, with the crates and npm packages already downloaded.
-// `test`, `ci` and `all` are compared with the baseline's `cargo xtask test`. That runs once, unless
-// `--suite` gives its elapsed time from an earlier run on this machine.
+// `test` also runs the baseline's `cargo xtask test`, unless `--suite` gives its elapsed time from an
+// earlier run on this machine. `ci` and `all` run only for HEAD.
 
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -17,6 +18,18 @@ import { parseArgs, promisify } from 'node:util';
 
 const PORT = 8089;
 const SEEDS = 500;
+
+/**
+ * @typedef {{ text: string, isKept: (head: number, baseline: number) => boolean }} Budget
+ * @satisfies {Record<string, Budget>}
+ */
+const BUDGETS = {
+  lines: { text: '≤ 347,700', isKept: (head) => head <= 347_700 },
+  kernel: { text: '≥ 0.95 ×', isKept: (head, baseline) => head >= 0.95 * baseline },
+  serve: { text: '≤ 0.7 ×', isKept: (head, baseline) => head <= 0.7 * baseline },
+  test: { text: '≤ 0.5 ×', isKept: (head, baseline) => head <= 0.5 * baseline },
+  ci: { text: '≤ 40 min', isKept: (head) => head <= 40 * 60 },
+};
 
 /**
  * @typedef {{ commit: string, installed: string }} Version `installed` is the root for `cargo install`.
@@ -39,13 +52,13 @@ const SUITES = {
 
 const { values: options } = parseArgs({
   options: {
-    baseline: { type: 'string', default: 'b95dad8b' },
-    only: { type: 'string', default: 'install,kernel,serve,engine' },
+    baseline: { type: 'string', default: '4de98575' },
+    only: { type: 'string', default: 'lines,install,kernel,serve,engine' },
     suite: { type: 'string' },
   },
 });
 const parts = options.only.split(',');
-const unknown = parts.find((part) => ![...Object.keys(BUILDS), ...Object.keys(SUITES), 'kernel', 'engine'].includes(part));
+const unknown = parts.find((part) => ![...Object.keys(BUILDS), ...Object.keys(SUITES), 'lines', 'kernel', 'engine'].includes(part));
 if (unknown) throw new Error(`--only: unknown part \`${unknown}\``);
 if (parts.includes('kernel') && !parts.slice(0, parts.indexOf('kernel')).includes('install')) {
   throw new Error('--only: `kernel` needs `install` before it');
@@ -56,12 +69,13 @@ const versions = [options.baseline, 'HEAD'].map((name, index) => ({
   commit: output('git', 'rev-parse', '--short=8', name).trim(),
   installed: join(folder, `installed-${index}`),
 }));
-let suiteSeconds = Number(options.suite ?? 0);
+const suiteSeconds = Number(options.suite ?? 0);
 if (!(suiteSeconds >= 0)) throw new Error(`--suite: \`${options.suite}\` is no number of seconds`);
 try {
-  console.log(`| what | ${versions.map(({ commit }) => commit).join(' | ')} | ratio |\n|---|--:|--:|--:|`);
+  console.log(`| what | ${versions.map(({ commit }) => commit).join(' | ')} | ratio | budget | result |\n|---|--:|--:|--:|--:|---|`);
   for (const part of parts) {
-    if (part === 'kernel') await compareKernels();
+    if (part === 'lines') row('lines of Rust', versions.map(linesOfRust), 0, 'lines', BUDGETS.lines);
+    else if (part === 'kernel') await compareKernels();
     else if (part === 'engine') await compareEngineEdits();
     else if (part in SUITES) await compareSuites(part);
     else await compareBuilds(part);
@@ -83,17 +97,31 @@ async function compareBuilds(part) {
     });
   }
   row(`${part}: processor`, costs.map(({ processor }) => processor), 0, 's');
-  row(`${part}: elapsed`, costs.map(({ elapsed }) => elapsed), 0, 's');
+  row(`${part}: elapsed`, costs.map(({ elapsed }) => elapsed), 0, 's', part === 'serve' ? BUDGETS.serve : undefined);
   row(`${part}: largest compiler process`, costs.map(({ bytes }) => bytes / 1e9), 2, 'GB');
   if (rebuilds.length) row('serve, after an edit: elapsed', rebuilds, 0, 's');
 }
 
 /** @param {string} part */
 async function compareSuites(part) {
-  const seconds = (/** @type {Version} */ version, /** @type {string[]} */ line) =>
-    inClone(version, async (clone) => (await costOf(() => run(clone, line))).elapsed);
-  suiteSeconds ||= await seconds(versions[0], SUITES.test);
-  row(`\`${SUITES[part].join(' ')}\`: elapsed`, [suiteSeconds, await seconds(versions[1], SUITES[part])], 0, 's');
+  const seconds = (/** @type {Version} */ version) =>
+    inClone(version, async (clone) => (await costOf(() => run(clone, SUITES[part]))).elapsed);
+  const what = `\`${SUITES[part].join(' ')}\`: elapsed`;
+  if (part === 'test') {
+    row(what, [suiteSeconds || (await seconds(versions[0])), await seconds(versions[1])], 0, 's', BUDGETS.test);
+  } else {
+    const head = await seconds(versions[1]);
+    console.log(`| ${what} | | ${head.toFixed(0)} s | | ${verdict(part === 'ci' ? BUDGETS.ci : undefined, head, NaN)} |`);
+  }
+}
+
+/**
+ * @param {Version} version
+ * @returns {number} The lines of all Rust files, tests included.
+ */
+function linesOfRust({ commit }) {
+  const counts = output('git', 'grep', '--count', '-h', '', commit, '--', ':/*.rs').trim().split('\n');
+  return counts.reduce((sum, count) => sum + Number(count), 0);
 }
 
 /** Times the build of Raft's unit tests after an edit of a handler. */
@@ -163,7 +191,8 @@ async function compareKernels() {
   /** @type {{ load: string, mode: string, events_per_second: number }[][]} */
   const both = benches.map(({ stdout }) => JSON.parse(stdout).rates);
   for (const [index, { load, mode }] of both[0].entries()) {
-    row(`Raft, ${load}, ${mode}`, both.map((rates) => rates[index].events_per_second / 1e6), 2, 'M events/s');
+    const figures = both.map((rates) => rates[index].events_per_second / 1e6);
+    row(`Raft, ${load}, ${mode}`, figures, 2, 'M events/s', mode === 'properties' ? BUDGETS.kernel : undefined);
   }
   const campaigns = await together('fuzz', 'all', '--seeds', `${SEEDS}`);
   const seconds = campaigns.map(({ stderr }) => Number(stderr.trimEnd().split('\n').at(-1)));
@@ -264,9 +293,20 @@ function output(program, ...words) {
  * @param {number[]} figures Those of the baseline and of HEAD.
  * @param {number} digits
  * @param {string} unit
+ * @param {Budget} [budget]
  */
-function row(what, figures, digits, unit) {
+function row(what, figures, digits, unit, budget) {
   if (!figures.every(Number.isFinite)) throw new Error(`${what}: could not read a measurement`);
   const cells = figures.map((figure) => `${figure.toFixed(digits)} ${unit}`);
-  console.log(`| ${what} | ${cells.join(' | ')} | ${(figures[1] / figures[0]).toFixed(2)} |`);
+  console.log(`| ${what} | ${cells.join(' | ')} | ${(figures[1] / figures[0]).toFixed(2)} | ${verdict(budget, figures[1], figures[0])} |`);
+}
+
+/**
+ * @param {Budget | undefined} budget
+ * @param {number} head
+ * @param {number} baseline
+ * @returns {string} The last two cells of a row.
+ */
+function verdict(budget, head, baseline) {
+  return budget ? `${budget.text} | ${budget.isKept(head, baseline) ? 'kept' : '**missed**'}` : '|';
 }

@@ -4,6 +4,3 @@ const LATER = /\.css$|-more\.woff2$|[\\/](404\.html|editor-|embed\.|interleave\.
 
 /** Returns true if a first visit does not wait for the file at this path of a built page. */
 export const isLater = (path) => LATER.test(path);
-
-/** The budget of a first visit, in bytes with gzip. */
-export const FIRST_LOAD = 750_000;

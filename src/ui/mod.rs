@@ -25,8 +25,8 @@
 //! - A course is one document, because a file or a SCORM package has no second page. Its contents
 //!   and its lessons take turns around one store.
 //! - The first visit loads only the stage, the first protocol and the texts of the free plays.
-//!   `part!` marks the rest; see `crates/model/src/on_demand.rs`. A test enforces the size of the
-//!   first visit.
+//!   `part!` marks the rest; see `crates/model/src/on_demand.rs`. A test limits what a link
+//!   downloads until its run plays.
 //! - Searches and sweeps use a worker where they can. Only a log with its own regular expression
 //!   needs one.
 //! - The build is Trunk on stable Rust. Special compiler flags would make the download smaller, but

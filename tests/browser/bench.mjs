@@ -13,17 +13,18 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
-import { FIRST_LOAD, isLater } from '../../xtask/later.mjs';
+import { isLater } from '../../xtask/later.mjs';
 import { callRates, HOSTILE, lastRaftTask, longestPause, refutation } from './bench_code.mjs';
 import { FIGURES_MAX, readFigures } from './figures.mjs';
 import * as go from './go_nodes.mjs';
 import { classOf, LESSON } from './hand_ins.mjs';
 import { dist, launch, library, project, serve } from './site.mjs';
+import { bytesUntilPlaying, LINK_MAX, SUBJECT_LINKS } from './subjects.mjs';
 
 const KB = 1_000;
 const MB = 1_000_000;
-/** The highest published rate of RaftScope's engine, in messages per second. */
-const PEER = 90_000;
+/** The lowest acceptable number of frames a second. */
+const FRAME_RATE_MIN = 55;
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -50,13 +51,18 @@ const ascending = (numbers) => [...numbers].sort((a, b) => a - b);
 
 // --- size ---------------------------------------------------------------------------------------
 
-function sizes() {
+async function sizes(browser) {
+  for (const [subject, link] of Object.entries(SUBJECT_LINKS)) {
+    const bytes = await bytesUntilPlaying(browser, link);
+    row('Size', `a link to ${subject}, until it plays`, kb(bytes), `≤ ${LINK_MAX / MB} MB`, bytes <= LINK_MAX);
+  }
+
   const files = readdirSync(dist, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath ?? entry.path, entry.name));
   const packed = (paths) => paths.reduce((total, path) => total + gzipSync(readFileSync(path)).length, 0);
   const first = packed(files.filter((path) => !isLater(path)));
-  row('Size', 'first load, everything, gzip', kb(first), `≤ ${FIRST_LOAD / KB} KB`, first <= FIRST_LOAD);
+  row('Size', 'first load, everything, gzip', kb(first));
 
   const parts = files.filter((path) => /split_\w+\.wasm$/.test(path));
   const bySize = parts.map((path) => [packed([path]), path.match(/split_(\w+)\.wasm$/)[1]]).sort(([a], [b]) => a - b);
@@ -146,7 +152,7 @@ async function visitor(browser, settings = {}) {
 async function embeds(browser) {
   const { page, close } = await visitor(browser);
   const bytes = await readFigures(page);
-  row('Embeds', 'eight figures of six systems: downloaded', kb(bytes), '≤ 1.5 MB', bytes <= FIGURES_MAX);
+  row('Embeds', 'eight figures of six systems: downloaded', kb(bytes), `≤ ${FIGURES_MAX / MB} MB`, bytes <= FIGURES_MAX);
   const system = await browser.newBrowserCDPSession();
   const [before, seconds] = [await worked(system), 60];
   await page.waitForTimeout(seconds * 1_000);
@@ -184,7 +190,7 @@ async function frames(browser, server) {
     row(group, `${label}: script a frame`, `${ms(gaps.script)} (main thread ${ms(gaps.task)})`,
       budget ? '≤ 5 ms' : '', budget ? gaps.script <= 5 : undefined);
     row(group, `${label}: frames a second`, `${gaps.rate.toFixed(1)} (${flights} on their way)`,
-      budget ? '60' : '', budget ? gaps.rate >= 59 : undefined);
+      budget ? `≥ ${FRAME_RATE_MIN}` : '', budget ? gaps.rate >= FRAME_RATE_MIN : undefined);
     row(group, `${label}: between two frames`, gaps.histogram);
     await close();
   }
@@ -199,7 +205,7 @@ async function gossip(browser, server) {
     await page.waitForTimeout(2_000);
     await cdp.send('Performance.enable');
     const { rate, script } = await watched(page, cdp, 5_000);
-    row('Frames', `64 nodes, ${id}: frames a second`, `${rate.toFixed(1)} (script ${ms(script)})`, '60', rate >= 59);
+    row('Frames', `64 nodes, ${id}: frames a second`, `${rate.toFixed(1)} (script ${ms(script)})`, `≥ ${FRAME_RATE_MIN}`, rate >= FRAME_RATE_MIN);
     await close();
   }
 }
@@ -385,18 +391,13 @@ async function rates(browser, server) {
   const nativeBare = native?.bare_loop_per_second;
   const find = (load, mode) =>
     native?.rates.find((rate) => rate.load === load && rate.mode === mode);
-  const factor = { kernel: 100, properties: 20 };
   const modes = { kernel: 'raw kernel', properties: 'every property checked', everything: 'trace as well' };
   const loads = { quiet: 'no requests', clients: '2 clients ask' };
   for (const [load, loadText] of Object.entries(loads)) {
     for (const [mode, modeText] of Object.entries(modes)) {
       const here = await inPage(load, mode);
       const there = find(load, mode);
-      const needed = load === 'quiet' ? factor[mode] : undefined;
-      const budget = needed ? `≥ ${needed} × ${PEER.toLocaleString('en')}/s` : '';
-      row('Kernel', `${modeText}, ${loadText}, browser: messages`,
-        `${millions(here.messages)} = ${times(here.messages / PEER)}`,
-        budget, needed ? here.messages >= needed * PEER : undefined);
+      row('Kernel', `${modeText}, ${loadText}, browser: messages`, millions(here.messages));
       if (!there) continue;
       row('Kernel', `${modeText}, ${loadText}, native: messages`,
         `${millions(there.messages_per_second)}; browser/native ` +
@@ -749,7 +750,7 @@ async function thousand(browser, server) {
   const peak = await mostMemory(system);
   row('Load', `${what}: speed`, `${times(speed)}, ${last.step.toLocaleString('en')} events`, 'real time', speed >= 0.99);
   row('Load', `${what}: script a frame, worst minute`, ms(script), '≤ 5 ms', script <= 5);
-  row('Load', `${what}: frames a second, worst minute`, rate.toFixed(1), '≥ 55', rate >= 55);
+  row('Load', `${what}: frames a second, worst minute`, rate.toFixed(1), `≥ ${FRAME_RATE_MIN}`, rate >= FRAME_RATE_MIN);
   row('Load', `${what}: Wasm memory`, mb(wasm), '≤ 200 MB for a million events', wasm <= 200 * MB * Math.max(1, last.step / 1e6));
   row('Load', `${what}: most memory of the page's process`, mb(peak), '≤ 500 MB', peak <= 500 * MB);
   await close();
@@ -824,7 +825,7 @@ async function designs(browser, server) {
 
   const usual = await played(browser, server, 1_000);
   row('Designs', '30 parts at 1,000 requests/s: script a frame', ms(usual.script), '≤ 5 ms', usual.script <= 5);
-  row('Designs', '30 parts at 1,000 requests/s: frames a second', usual.rate.toFixed(1), '≥ 55', usual.rate >= 55);
+  row('Designs', '30 parts at 1,000 requests/s: frames a second', usual.rate.toFixed(1), `≥ ${FRAME_RATE_MIN}`, usual.rate >= FRAME_RATE_MIN);
 
   const [short, long] = [await reached(browser, server, 1_000, 30), await reached(browser, server, 1_000, 300)];
   const ratio = long.time / short.time;

@@ -1,12 +1,10 @@
 // The page loads the engine of a protocol when a text names the protocol, and not before.
 
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
-import { FIRST_LOAD, isLater } from '../../xtask/later.mjs';
+import { readdirSync } from 'node:fs';
 import { waitForAddress } from './clock.mjs';
 import { FIGURES_MAX, readFigures } from './figures.mjs';
 import { library } from './site.mjs';
+import { bytesUntilPlaying, LINK_MAX, SUBJECT_LINKS } from './subjects.mjs';
 import { assert, dist, test } from './support.mjs';
 
 /** The engines that the page has requested, in order. */
@@ -21,15 +19,19 @@ test('every engine except the one of Raft is a file', () => {
   assert.doesNotMatch(files, /split_raft|split_site/);
 });
 
-test('the home page starts within its budget, and without any part', async ({ open, page, server }) => {
+test('the home page starts without any part', async ({ open, page, server }) => {
   await open({ hash: '' });
   await page.locator('.stage .node').first().waitFor();
   assert.deepEqual(server.requests.filter((path) => /(split|chunk)_\w+\.wasm$/.test(path)), []);
-  const files = readdirSync(dist, { recursive: true }).map((file) => join(dist, file));
-  const first = files.filter((path) => statSync(path).isFile() && !isLater(path));
-  const bytes = first.reduce((total, path) => total + gzipSync(readFileSync(path)).length, 0);
-  assert.ok(bytes <= FIRST_LOAD, `${bytes} bytes with gzip`);
 });
+
+for (const [subject, link] of Object.entries(SUBJECT_LINKS)) {
+  test(`a link to ${subject} plays within its budget`, async ({ context, t }) => {
+    const bytes = await bytesUntilPlaying(context.browser(), link);
+    t.diagnostic(`${bytes} bytes`);
+    assert.ok(bytes <= LINK_MAX, `${bytes} bytes with gzip`);
+  });
+}
 
 test('an engine takes only a few requests', async ({ open, server }) => {
   await open({ query: 'embed=1', hash: '#/g/paxos-duel' });

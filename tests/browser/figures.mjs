@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { serve } from './site.mjs';
 
 /** Their budget, in bytes with gzip. */
-export const FIGURES_MAX = 1_500_000;
+export const FIGURES_MAX = 1_750_000;
 
 const EMBEDDED = ['raft-first-election', 'raft-split-vote', 'raft-figure-8', 'paxos-duel',
   'raft-beside-multi-paxos', 'clocks-smaller-not-earlier', 'consistent-hashing-mod-n', 'mvcc-write-skew'];

@@ -10,9 +10,12 @@ use interleave::explore::{End, Limits, Search};
 use interleave::sim::digest::Digest;
 use stateright::{Checker, Expectation, Model, Property};
 
+/// The budget: how many times as fast as Stateright the search must be.
+const RATIO_MIN: f64 = 2.0;
+
 fn main() {
-    println!("| model | states | different | Interleave | Stateright | |");
-    println!("|---|---|---|---|---|---|");
+    println!("| model | states | different | Interleave | Stateright | ratio | at least {RATIO_MIN} × |");
+    println!("|---|---|---|---|---|---|---|");
     compare("2pc, 8 resource managers", commit::TwoPhase { rms: 8 });
     compare("paxos, 3 clients", paxos::model(3));
 }
@@ -36,7 +39,9 @@ where
     assert_eq!(checker.unique_state_count(), different as usize);
     assert_eq!(checker.state_count() as u64, states);
     let (ratio, own, other) = (own / other, own / 1e6, other / 1e6);
-    println!("| {name} | {states} | {different} | {own:.3} M/s | {other:.3} M/s | {ratio:.2} × |");
+    let rates = format!("{own:.3} M/s | {other:.3} M/s | {ratio:.2} ×");
+    let result = if ratio >= RATIO_MIN { "kept" } else { "**missed**" };
+    println!("| {name} | {states} | {different} | {rates} | {result} |");
 }
 
 /// How long processors have worked for this program, in seconds: on a machine that others use as well, that

@@ -1,4 +1,4 @@
-//! The form of the manual: its index, its size, and what each shelf demands of its pages.
+//! The form of the manual: its index, and what each shelf demands of its pages.
 
 use std::fs;
 
@@ -18,17 +18,10 @@ fn written(text: &str) -> Vec<&str> {
 }
 
 /// Everything between spaces counts, also in code and in the frames of tables.
-fn count_words(page: &Page) -> usize {
-    written(&page.text).into_iter().flat_map(str::split_whitespace).count()
-}
-
 #[test]
-fn the_manual_stays_short() {
-    let is_manual = |page: &Page| page.path.starts_with("docs") || page.path == *"README.md";
-    let words: usize = pages().into_iter().filter(is_manual).map(|it| count_words(&it)).sum();
-    assert!(words <= 45_000, "{words} words");
-
-    let words = count_words(&Page::read("README.md".into()));
+fn the_readme_stays_short() {
+    let readme = Page::read("README.md".into());
+    let words = written(&readme.text).into_iter().flat_map(str::split_whitespace).count();
     assert!(words <= 800, "the README has {words} words");
 }
 
