@@ -3,12 +3,13 @@
 
 use interleave::lesson::course::{self, Course, Section, link};
 use interleave::lesson::language::words;
+use interleave::lesson::read::read_full;
 use interleave::lesson::results::Record;
 use interleave::lesson::suspend::State;
 use interleave::lesson::{export, hand_in, library};
 use serde_json::Value;
 
-use super::lessons::{LABORATORY, manifest, source};
+use super::lessons::{LABORATORY, files, manifest, source};
 use super::{links, none, printed, read};
 
 /// Returns a file of `tests/releases/course`.
@@ -75,6 +76,18 @@ fn a_course_link_opens_every_lesson_that_it_names() {
             Vec::from_iter(named.filter_map(|it| it.trim_end_matches('/').rsplit('/').next()));
         assert!(!ids.is_empty(), "{name}");
         assert_eq!(Vec::from_iter(open(&text).lessons.iter().map(|it| &it.id)), ids, "{name}");
+    }
+}
+
+/// A published edition never changes, so a course that names it keeps the tasks of its release.
+#[test]
+fn edition_6_has_the_tasks_of_its_release() {
+    let links = links("courses");
+    let (_, link) = links.iter().find(|(name, _)| name.ends_with("4de98575")).expect("a course");
+    let (course, released) = (open(&text_of(link)), files("4de98575"));
+    assert_eq!(course.lessons.len(), released.len());
+    for (shown, (id, text)) in course.lessons.iter().zip(&released) {
+        assert_eq!(shown.fingerprint(), read_full(id, text).expect(id).fingerprint(), "{id}");
     }
 }
 

@@ -47,12 +47,13 @@ fn every_released_lesson_file_passes_check_and_gets_a_link() {
 }
 
 /// The part of the test above that is quick without Wasmtime: `check` runs a code task many times.
+/// It also leaves out the files that are unchanged today, which the tests of our lessons check.
 #[test]
 fn the_released_lesson_files_without_code_open() {
     let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("without-code.md");
     for release in RELEASES.iter().filter(|release| release.lessons > 0) {
         for (id, text) in files(release.commit) {
-            if own::read(&text).expect(&id).steps.iter().any(|step| step.has_code_task()) {
+            if library::TEXTS.contains(&(&id, &text)) || has_code_task(&text) {
                 continue;
             }
             fs::write(&file, &text).expect("a writable folder");
@@ -60,6 +61,10 @@ fn the_released_lesson_files_without_code_open() {
             assert_eq!(opened, Ok(()), "{} {id}", release.commit);
         }
     }
+}
+
+fn has_code_task(markdown: &str) -> bool {
+    own::read(markdown).expect("a lesson").steps.iter().any(|step| step.has_code_task())
 }
 
 fn opens(id: &str, text: &str, file: &str) -> Result<(), String> {
@@ -130,14 +135,18 @@ fn every_released_result_link_gets_the_same_marks() {
                 panic!("expected four words: {line}");
             };
             let (_, text) = lessons.iter().rfind(|(known, _)| known == id).expect(id);
+            count += 1;
+            // These take minutes without Wasmtime. `homework.rs` has a short task of that release.
+            if !cfg!(feature = "wasmtime") && release.commit == "4de98575" && has_code_task(text) {
+                continue;
+            }
             let now = graded(text, link);
             if now != Ok((stored_id.to_string(), marks.to_string())) {
                 wrong.push(format!("{id}: expected {stored_id} {marks}, found {now:?}"));
             }
-            count += 1;
         }
     }
-    assert!(count >= 77 + 86, "only {count} result links");
+    assert!(count >= 77 + 86 + 100, "only {count} result links");
     none("result links that are graded differently", &wrong);
 }
 

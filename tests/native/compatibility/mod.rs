@@ -8,19 +8,22 @@
 //!
 //! - Scenarios and designs: the words and bounds in `releases/words.txt` and `releases/lines.txt`.
 //!   Each release has a file in `links` with the id and link of every new or changed scenario of
-//!   its library. `links/samples.txt` has a link for each kind of scenario that the library lacks.
+//!   its library. New captions alone do not count as a change. `links/samples.txt` has a link for
+//!   each kind of scenario that the library lacks.
 //! - Code and modules: `links/samples.txt` and `releases/maelstrom`.
 //! - Runs: `links/digests`, `links/faults.txt` and `links/fingerprints.txt`.
 //! - Pictures and other files: a sample of each kind in `releases`.
 //! - Lessons: a file for each release in `links/lessons`, with its new or changed lessons.
 //! - Result links: a file in `links/results`, with a link and its marks for each of these lessons;
-//!   also `releases/homework` and `releases/course`.
+//!   also `releases/homework`, `releases/course` and `releases/4de98575`.
 //! - Courses: `releases/course`, `links/course-1.txt`, and a course of all lessons in
-//!   `links/courses.txt`. Translations name the frame's words by their English text, which must
-//!   stay.
-//! - SCORM: `releases/scorm`, `releases/course` and `browser/scorm.test.mjs`. The manifest stays
-//!   the same, and version 1 of `suspend_data` stays readable.
+//!   `links/courses.txt`, which names the release's edition. Translations name the frame's words by
+//!   their English text, which must stay.
+//! - SCORM: `releases/scorm`, `releases/course`, `releases/4de98575` and `browser/scorm.test.mjs`.
+//!   The manifest stays the same, and version 1 of `suspend_data` stays readable.
 //! - Routes, and the keys and formats of the browser's storage: `browser/stored.test.mjs`.
+//!   `releases/4de98575` has a value for every key, and each kind of entry in a tab's history.
+//! - Pages and headings of the manual: `releases/site.txt` and `releases/headings.txt`.
 //! - The command line: `commands.txt`, `exits.txt`, `fields.txt` and `columns.txt` in `releases`.
 //! - Parameters and messages of embeds: `releases/words.txt` and `browser/embed.test.mjs`.
 //! - Practice problems: `golden/practice.txt`. Lessons and result links name a problem only by its
@@ -34,6 +37,7 @@ mod commands;
 mod courses;
 mod digests;
 mod editions;
+mod homework;
 mod lessons;
 mod runs;
 mod stored;
@@ -54,11 +58,12 @@ struct Release {
 }
 
 /// The releases, the oldest first. A file may leave out the texts that an earlier release has.
-const RELEASES: [Release; 4] = [
+const RELEASES: [Release; 5] = [
     Release { commit: "62808117", version: "0.1.0", scenarios: 121, lessons: 0 },
     Release { commit: "e288a2b7", version: "0.1.0", scenarios: 274, lessons: 33 },
     Release { commit: "1a277cc6", version: "0.1.0", scenarios: 481, lessons: 77 },
     Release { commit: "b95dad8b", version: "0.1.1", scenarios: 34, lessons: 86 },
+    Release { commit: "4de98575", version: "0.1.2", scenarios: 57, lessons: 100 },
 ];
 
 fn path(name: &str) -> PathBuf {

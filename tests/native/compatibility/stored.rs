@@ -29,7 +29,7 @@ fn the_library_of_every_release_passes_its_checks() {
 #[test]
 fn every_released_sample_passes_its_checks() {
     let (samples, mut wrong) = (links("samples"), Vec::new());
-    assert!(samples.len() >= 6, "only {} samples", samples.len());
+    assert!(samples.len() >= 18, "only {} samples", samples.len());
     for (name, link) in samples {
         let failures = &runs::of_library(&link).failures;
         wrong.extend(failures.iter().map(|failure| format!("{name}: {failure}")));
@@ -55,7 +55,7 @@ fn former_roles_are_not_offered() {
 
 #[test]
 fn a_picture_opens_its_run_at_its_moment() {
-    for name in ["picture.svg", "picture.png"] {
+    for name in ["picture.svg", "picture.png", "picture.gif"] {
         let file = fs::read(path(&format!("tests/releases/{name}"))).expect("the picture");
         let opened = link::open(&link_in(&file).expect("a link")).expect("it opens");
         let text = "interleave 1\ntitle \"One write\"\nraft nodes=3 clients=1\n\

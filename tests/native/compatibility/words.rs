@@ -18,7 +18,7 @@ fn every_released_word_is_understood() {
         let (owner, rest) = line.split_once(' ').expect("an owner");
         let (kind, words) = rest.split_once(' ').expect("a kind");
         let words: Vec<String> = match kind {
-            "picture" => pictures(words),
+            "picture" | "phrase" => with_quotes(words),
             _ => words.split(' ').map(str::to_string).collect(),
         };
         let understands = |word: &str| match owner {
@@ -53,7 +53,8 @@ fn a_scenario_may_be_as_large_as_in_the_releases() {
     assert!(parsed.scenario.is_some(), "{:?}", parsed.diagnostics);
 }
 
-fn pictures(words: &str) -> Vec<String> {
+/// Splits words at spaces, except within quotes, and keeps the quotes.
+fn with_quotes(words: &str) -> Vec<String> {
     let tokens = lex(words).tokens.into_iter();
     tokens.map(|it| if it.quoted { quoted(&it.text) } else { it.text.to_string() }).collect()
 }
@@ -69,6 +70,7 @@ fn is_word_of(protocol: &str, kind: &str, word: &str) -> bool {
         "command" => return entry.info.commands.iter().any(|command| command.id == word),
         "operation" => return entry.service.ops.iter().any(|op| op.name == word),
         "clock" => return entry.info.clocks.iter().any(|clock| clock.id == word),
+        "question" => return (entry.questions)().iter().any(|question| question.id == word),
         "flaw" => format!("flaw {word}"),
         "role" => format!(
             "at 1s crash {word}\nexpect never n1 role {word}\nexpect never count {word} = 0"
@@ -93,6 +95,7 @@ fn is_general_word(kind: &str, word: &str) -> bool {
         "model" => of_history("raft") || of_history("mvcc"),
         "anomaly" => parses(&format!("mvcc clients=1\nexpect history shows {word}")),
         "lesson" => lesson::library::TEXTS.iter().any(|(id, _)| *id == word),
+        "phrase" => lesson::language::words::ALL.iter().any(|it| quoted(it.english()) == word),
         "shell" => !printed(["completions", word]).is_empty(),
         "route" => match link::decode(word).map(|link| link.target) {
             Ok(Target::Lesson(id)) => is_general_word("lesson", &id),

@@ -67,8 +67,11 @@ const SLOW: &[&str] = &[
 ];
 
 /// The slow guards of what people have stored. The part `release` runs them in place of `native`.
-const SLOW_GUARDS: &[&str] =
-    &[LESSONS_WITHOUT_CODE, "every_released_result_link_gets_the_same_marks"];
+const SLOW_GUARDS: &[&str] = &[
+    LESSONS_WITHOUT_CODE,
+    "every_released_result_link_gets_the_same_marks",
+    "the_result_link_of_the_course_keeps_its_marks",
+];
 
 /// A part of the guard of all released lesson files, which `long` runs whole.
 const LESSONS_WITHOUT_CODE: &str = "the_released_lesson_files_without_code";
