@@ -319,6 +319,27 @@ test('a new package of a released course resumes its stored attempt and drafts',
   await eventually(async () => assert.deepEqual(interactions(await next.reports('incomplete', '0')), released.interactions.slice(0, 2)));
 });
 
+for (const [kind, editor, result] of [['lesson', '#/write', '3 of 4'], ['course', '#/course', '15 of 20']]) {
+  test(`a new package of a ${kind} of 4de98575 resumes its stored attempt`, async (lecturer) => {
+    const stored = (name) => read(`tests/releases/4de98575/${name}`);
+    const [files, student] = [await packageOf(lecturer, stored(`${kind}.md`), editor), await lecturer.fresh()];
+    const released = JSON.parse(stored(`${kind}-platform.json`));
+    await student.page.goto(`${student.server.root}glossary/`);
+    await student.page.evaluate((items) => void Object.assign(localStorage, items), released.storage);
+
+    const kept = { suspend_data: released.suspend_data, core: { exit: released.core.exit } };
+    const { frame, notice, reports } = await launch(student, files, { kept });
+    await frame.getByText(`Your result: ${result}`).click();
+    assert.equal(await frame.getByLabel('Your name').inputValue(), 'Zoë Müller');
+    await reports(released.core.lesson_status, released.core.score.raw);
+    assert.equal(await notice.textContent(), '');
+    if (kind === 'course') {
+      await frame.getByRole('button', { name: 'Ticket numbers' }).click();
+      await holds(() => frame, '// An idea for the task');
+    }
+  });
+}
+
 test('code that solves a task of a course is scored, and returns in another browser, but not to another student', async (fixture) => {
   const files = await packageOf(fixture, '---\ncourse: Code\n---\n\n## Servers\n\nlesson: build-a-server\n', '#/course');
   const solution = codeOf(example('echo'));

@@ -3,6 +3,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { hearOut } from './beats.mjs';
 import { button, chooseVersion, holds, sees } from './code.mjs';
 import { assert, dist, eventually, project, ready, test } from './support.mjs';
 
@@ -83,9 +84,9 @@ test('the site has the pages and scripts of the releases', () => {
   const paths = [
     ...stored('site.txt').trim().split('\n'),
     ...systems.map((id) => `systems/${id}/index.html`),
-    ...ids('e288a2b7', '1a277cc6', 'b95dad8b').map((id) => `scenarios/${id}/index.html`),
-    ...ids('lessons/e288a2b7', 'lessons/1a277cc6', 'lessons/b95dad8b').map((id) => `lessons/${id}/index.html`),
-    ...ids('lessons/b95dad8b').map((id) => `lessons/${id}/lesson.md`),
+    ...ids('e288a2b7', '1a277cc6', 'b95dad8b', '4de98575').map((id) => `scenarios/${id}/index.html`),
+    ...ids('lessons/e288a2b7', 'lessons/1a277cc6', 'lessons/b95dad8b', 'lessons/4de98575').map((id) => `lessons/${id}/index.html`),
+    ...ids('lessons/b95dad8b', 'lessons/4de98575').map((id) => `lessons/${id}/lesson.md`),
   ];
   assert.deepEqual(paths.filter((path) => !existsSync(join(dist, path))), []);
 });
@@ -259,4 +260,155 @@ test('the addresses of a step, a chapter and a term lead to them', async ({ page
     await page.goto(server.root + address);
     await page.locator(':target').waitFor();
   }
+});
+
+// Release 4de98575. These tests check only what the page shows, so that its storage can change.
+
+const sample = (name) => stored(`4de98575/${name}`);
+const link = (name) => sample(`${name}.link`).trim();
+const EVERY_KEY = JSON.parse(sample('storage.json'));
+const HISTORY = JSON.parse(sample('history.json'));
+const LONG_TEXT = HISTORY['long text'].state[0];
+
+/** Defines a test of a user who returns with that release's storage. It is stored once, before the first visit. */
+function returning(name, body) {
+  test(`4de98575: ${name}`, { simple: true }, async (fixture) => {
+    await fixture.page.goto(`${fixture.server.root}glossary/`);
+    await fixture.page.evaluate((items) => void Object.assign(localStorage, items), EVERY_KEY);
+    await body(fixture);
+  });
+}
+
+/** Defines a test of a tab that reloads an entry of its history, while the storage is empty. */
+function reloading(entry, body) {
+  test(`4de98575: a tab restores its ${entry}`, async (fixture) => {
+    const { page, server } = fixture;
+    const { address, state } = HISTORY[entry];
+    await page.goto(`${server.root}glossary/`);
+    await page.evaluate(([given, url]) => history.replaceState(given, '', url), [state, server.root + address]);
+    await page.reload();
+    await body(fixture);
+  });
+}
+
+const hasValue = (field, expected) => eventually(async () => assert.equal(await field.inputValue(), expected));
+const goToStep = (page, number) => page.getByRole('button', { name: new RegExp(`^Step ${number} of`) }).click();
+
+const showsLessonDraft = ({ page }) => hasValue(page.locator('#lesson-markdown'), sample('lesson.md'));
+
+async function showsCourseDraft({ app, page }) {
+  await button(app, 'Text').first().click();
+  await hasValue(page.locator('#lesson-markdown'), sample('course.md'));
+}
+
+async function showsScriptDraft({ page }) {
+  await page.getByRole('tab', { name: /^Script/ }).click();
+  await hasValue(page.locator('#script-text'), 'interleave 1\npaxos nodes=many\n');
+}
+
+const showsLongText = ({ page }) => eventually(async () => assert.equal(await textOnStage(page), LONG_TEXT));
+
+returning('the course shows the progress, and a lesson its step and answer', async ({ app, page, server }) => {
+  await page.goto(`${server.root}course/`);
+  await sees(app, '[data-lesson=slow-or-crashed]', 'done');
+  await sees(app, '[data-lesson=which-keys-have-to-move]', 'step 2 of');
+  await page.locator('#continue[href$="lessons/which-keys-have-to-move/"]').click();
+  await ready(page);
+  const { steps } = JSON.parse(await page.locator('#lesson').textContent());
+  await page.locator('#lesson-step').getByRole('heading', { name: steps[1].title, exact: true }).waitFor();
+  await hearOut(page);
+  await page.getByText('Your first answer counts').waitFor();
+});
+
+returning('an own lesson has its marks and the name', async ({ open, page }) => {
+  for (const visit of ['first', 'second']) {
+    await open({ hash: link('lesson') });
+    await goToStep(page, 5);
+    await page.getByText('Your result: 3 of 4').click();
+    assert.equal(await page.getByLabel('Your name').inputValue(), 'Zoë Müller', `${visit} visit`);
+  }
+});
+
+returning('a course has its marks, the name and the draft of its code task', async ({ open, app, page }) => {
+  await open({ hash: link('course') });
+  for (const state of ['Finished 13 of 13 right', /\b1 of 1 right/, '1 of 6 right']) await page.getByText(state).waitFor();
+  await page.getByText('Your result: 15 of 20').click();
+  await hasValue(page.getByLabel('Your name'), 'Zoë Müller');
+  await page.getByRole('button', { name: 'Ticket numbers' }).click();
+  await holds(app, '// An idea for the task');
+});
+
+returning('the editors have the drafts of the lesson and the course', async (fixture) => {
+  await fixture.open({ hash: '#/write' });
+  await showsLessonDraft(fixture);
+  await fixture.open({ hash: '#/course' });
+  await showsCourseDraft(fixture);
+});
+
+returning('a failure of code has its draft, and the scenario in which it was found', async ({ open, app, page }) => {
+  await open({ hash: link('failure') });
+  await holds(app, '// A draft beside the failure');
+  await button(app, 'Back to the first scenario').click();
+  await eventually(async () => assert.match(await textOnStage(page), /clients=2[^]*at 0.2s Bob generate/));
+});
+
+returning('an empty design offers the last one', async ({ app, page, server }) => {
+  await page.goto(server.root);
+  await page.getByRole('link', { name: 'Design your own system' }).click();
+  await button(app, 'Go on with your last design').click();
+  await eventually(async () => assert.equal(await textOnStage(page), EVERY_KEY['interleave-design']));
+});
+
+returning('the laboratory has the long text, the draft and the settings', async (fixture) => {
+  const { open, app, page } = fixture;
+  await open({ hash: HISTORY['long text'].address });
+  await showsLongText(fixture);
+
+  await open({ hash: HISTORY['script draft'].address });
+  await page.locator('html[data-theme=dark] #details[aria-expanded=true]').waitFor();
+  await showsScriptDraft(fixture);
+  await button(app, 'Share').click();
+  await hasValue(page.getByLabel('Public address of the site'), 'https://uni.example/lab/');
+});
+
+reloading('lesson editor', showsLessonDraft);
+reloading('course editor', showsCourseDraft);
+reloading('script draft', showsScriptDraft);
+reloading('long text', showsLongText);
+reloading('grading', ({ app }) => sees(app, '#assignment', 'Leaders and locks'));
+
+reloading('branches', async ({ page }) => {
+  await page.getByRole('tab', { name: /^Branches/ }).click();
+  for (const hasText of ['original run', 'n1 crashes']) await page.getByRole('treeitem').filter({ hasText }).first().waitFor();
+  await page.getByRole('treeitem', { selected: true }).filter({ hasText: 'n2 crashes' }).waitFor();
+});
+
+const offersLastWork = ({ page }) =>
+  hasValue(page.getByRole('dialog', { name: 'Open your last work again?' }).getByLabel('Scenario text'), HISTORY.offer.state[0]);
+
+reloading('offer', offersLastWork);
+
+test('4de98575: a tab that stopped unexpectedly offers its last work', async (fixture) => {
+  const { page, server } = fixture;
+  await page.goto(`${server.root}glossary/`);
+  await page.evaluate(([items, url]) => {
+    Object.assign(sessionStorage, items);
+    history.replaceState(null, '', url);
+  }, [JSON.parse(sample('session-storage.json')), server.root + HISTORY.offer.address]);
+  await page.reload();
+  await offersLastWork(fixture);
+});
+
+test('4de98575: result links show their marks', async ({ open, app }) => {
+  await open({ hash: link('lesson-result') });
+  await sees(app, 'dialog', /Zoë Müller: 3 of 4[^]*They start an election[^]*Crash n1[^]*Bob sells an item/);
+  await open({ hash: link('course-result') });
+  await sees(app, 'dialog', /Zoë Müller[^]*Every kind of problem[^]*Ticket numbers[^]*Who is in charge/);
+});
+
+test('4de98575: the address of a round of practice opens the same problem', async ({ open, app }) => {
+  await open({ hash: '#/practice/paxos/17' });
+  await sees(app, '.predict .question', /ballot 4\b.*B and C/);
+  await open({ hash: '#/practice/hashing-moves/17' });
+  await sees(app, '.predict .question', /\bC\b.* 38\b/);
 });
