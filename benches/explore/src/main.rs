@@ -14,7 +14,9 @@ use stateright::{Checker, Expectation, Model, Property};
 const RATIO_MIN: f64 = 2.0;
 
 fn main() {
-    println!("| model | states | different | Interleave | Stateright | ratio | at least {RATIO_MIN} × |");
+    println!(
+        "| model | states | different | Interleave | Stateright | ratio | at least {RATIO_MIN} × |"
+    );
     println!("|---|---|---|---|---|---|---|");
     compare("2pc, 8 resource managers", commit::TwoPhase { rms: 8 });
     compare("paxos, 3 clients", paxos::model(3));
