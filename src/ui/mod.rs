@@ -158,9 +158,7 @@ pub fn main() {
     }
     yew::set_custom_panic_hook(Box::new(|info| crash_screen::show(&info.to_string())));
     crash_screen::watch();
-    if browser::reloaded() {
-        hooks::history::recover();
-    }
+    address::recover();
     spawn_local(async {
         let has_lesson = author::is_wanted() || browser::element("lesson").is_some();
         let pane = has_lesson.then(lesson::loading::load);

@@ -96,6 +96,23 @@ pub fn recover() {
     }
 }
 
+/// Keeps the state under a key for later entries of this tab, or forgets what that key has.
+pub fn keep_as(key: &str, is_wanted: bool) {
+    let Some(session) = session() else { return };
+    let _ = match is_wanted.then(|| JSON::stringify(&state())) {
+        Some(Ok(json)) => session.set_item(key, &String::from(json)),
+        _ => session.remove_item(key),
+    };
+}
+
+/// Gives an entry without a state the one that was kept under a key.
+pub fn recall(key: &str) {
+    let json = session().filter(|_| state().is_null()).and_then(|it| it.get_item(key).ok()?);
+    if let Some(Ok(kept)) = json.map(|json| JSON::parse(&json)) {
+        replace(&address(), &kept);
+    }
+}
+
 /// The storage of this tab alone.
 pub fn session() -> Option<Storage> {
     window()?.session_storage().ok()?

@@ -8,6 +8,8 @@ use crate::run::stored;
 use crate::source;
 use interleave_model::types::Time;
 use interleave_scenario::link::Position;
+use interleave_scenario::parse_full;
+use interleave_sim::session::Watch;
 use interleave_sim::tree::Tree;
 
 /// A run with the reader's moves, at its moment.
@@ -56,8 +58,9 @@ impl Lab {
     pub(super) fn resume_played(&mut self, played: &Played) -> Option<()> {
         let passage = self.player.passage()?.clone();
         let opened = source::open_step(&played.base).ok()?;
-        let session = stored::start(&played.text, &opened.source.scenario)?;
-        self.player.replace(Tree::new(session), opened.source, false);
+        let mut scenario = parse_full(&played.text).ok()?;
+        stored::mark_recorded(&mut scenario.scenario, &opened.source.scenario);
+        self.player.replace(Tree::new(scenario.start(Watch::ALL).ok()?), opened.source, false);
         self.player.guide(passage);
         if let Some((at, events)) = played.position {
             self.player.seek_position(Position { at, events });

@@ -90,14 +90,15 @@ pub fn open(texts: &[String]) -> Option<Opened> {
 }
 
 /// Starts a text in which every action that `base` lacks is the user's.
-pub(crate) fn start(text: &str, base: &Scenario) -> Option<Box<dyn Session>> {
+fn start(text: &str, base: &Scenario) -> Option<Box<dyn Session>> {
     let mut full = parse_full(text).ok()?;
     mark_recorded(&mut full.scenario, base);
     source::mark_moves(&mut full);
     full.start(Watch::ALL).ok()
 }
 
-fn mark_recorded(scenario: &mut Scenario, base: &Scenario) {
+/// Marks the actions that `base` lacks as the user's.
+pub(crate) fn mark_recorded(scenario: &mut Scenario, base: &Scenario) {
     let mut written = base.setup.script.iter().peekable();
     for scheduled in &mut scenario.setup.script {
         scheduled.recorded = written.next_if(|known| **known == *scheduled).is_none();

@@ -25,7 +25,7 @@ use crate::player::script::ParsedScript;
 use crate::player::source::{self, OpenError, Opened};
 use crate::player::unsent::Unsent;
 use crate::scenario::link;
-use crate::ui::hooks::browser;
+use crate::ui::hooks::{browser, history};
 
 /// The minimum time between two changes of the address, because browsers limit their rate.
 const EVERY_MS: f64 = 500.0;
@@ -37,6 +37,8 @@ const PLAYING_EVERY_MS: f64 = 2_000.0;
 const TOO_LONG: &str = "#/";
 /// The key that marks an open page in the storage of its tab.
 const OPEN: &str = "interleave-open";
+/// The key of the home page's run in that storage.
+const HOME: &str = "interleave-home";
 
 /// What the store knows about the address.
 pub(super) struct Address {
@@ -101,8 +103,7 @@ struct Entry {
 impl Entry {
     /// The state of the current entry.
     fn read() -> Entry {
-        let history = browser::window().and_then(|window| window.history().ok());
-        let state = history.and_then(|history| history.state().ok()).unwrap_or_default();
+        let state = history::state();
         if !Array::is_array(&state) {
             return Entry::default();
         }
@@ -145,6 +146,17 @@ impl Entry {
         }
         state.push(&rest);
         browser::replace_entry(fragment, &state);
+    }
+}
+
+/// Restores the entry before anything reads it. A link to the home page returns to the run that the
+/// user has left there.
+pub fn recover() {
+    if browser::reloaded() {
+        history::recover();
+    }
+    if is_home() {
+        history::recall(HOME);
     }
 }
 
@@ -260,7 +272,7 @@ fn offer(text: &str) -> OpenError {
 fn ended_badly() -> bool {
     let whole = keeps_run() && !browser::is_framed();
     let Some(window) = browser::window().filter(|_| whole) else { return false };
-    let Ok(Some(storage)) = window.session_storage() else { return false };
+    let Some(storage) = history::session() else { return false };
     let open = matches!(storage.get_item(OPEN), Ok(Some(_)));
     let _ = storage.set_item(OPEN, "1");
     let note = move |event: &web_sys::Event| {
@@ -467,9 +479,11 @@ impl Store {
     pub fn continue_in_laboratory(&self) {
         self.save_at_once();
         let (link, entry) = self.entry();
+        history::flush();
         // This adds an entry to the history. Then `boot.js` loads the page again, as the laboratory.
         if browser::window().is_some_and(|window| window.location().set_hash(&link).is_ok()) {
             entry.write_at(&link);
+            history::flush();
         }
     }
 
@@ -483,6 +497,9 @@ impl Store {
             false => self.entry(),
         };
         entry.write(&link);
+        if is_home() {
+            history::keep_as(HOME, self.read(|run| run.has_work()));
+        }
         self.accept_address();
     }
 
