@@ -57,6 +57,12 @@ journey('the home page returns to its moment after a reload, and from the labora
   await page.evaluate(() => history.back());
   await arrivesIn(page, 'home');
   await returnsTo(page, left);
+
+  await page.getByRole('link', { name: 'Laboratory', exact: true }).click();
+  await arrivesIn(page, 'lab');
+  await page.locator('a.brand').click();
+  await arrivesIn(page, 'home');
+  await returnsTo(page, left);
 });
 
 journey('a branch of the home page is there in the laboratory', LAPTOP, async ({ open, page }) => {

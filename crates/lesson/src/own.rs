@@ -54,3 +54,14 @@ pub(crate) fn reading_in(course: &str, markdown: &str) -> Reading {
 pub fn is_id(id: &str) -> bool {
     id.strip_prefix(OWN).or(id.strip_prefix(IN_COURSE)).is_some_and(|name| !name.contains('.'))
 }
+
+/// Makes the id of a new lesson. It is shorter than one that [`is_derived`].
+pub(crate) fn new_id(origin: &str, seed: u64) -> String {
+    format!("{OWN}{:012x}", xxh64(origin.as_bytes(), seed) >> 16)
+}
+
+/// Returns true for an id that came from the text or the titles of a lesson, as its file gave none.
+pub(crate) fn is_derived(id: &str) -> bool {
+    let name = id.split_once('.').map_or("", |(_, name)| name);
+    name.len() == 16 && u64::from_str_radix(name, 16).is_ok()
+}

@@ -151,9 +151,12 @@ impl Results {
         self.records.iter().any(|record| !record.task.is_empty())
     }
 
-    /// Returns true if they are from some version of an own lesson. Where both have an id, that decides.
+    /// Returns true if they are from some version of an own lesson.
     pub fn belongs_to(&self, lesson: &Lesson) -> bool {
-        if lesson.has_id && !self.id.is_empty() {
+        let has_ids = lesson.has_id && !self.id.is_empty();
+        // Two versions of a file without an id may have got different ones.
+        let is_derived = own::is_derived(&self.id) || own::is_derived(&lesson.id);
+        if has_ids && (self.id == lesson.id || !is_derived) {
             return self.id == lesson.id;
         }
         let present = lesson.version();

@@ -3,11 +3,9 @@
 //! The author's file gets the lines by which a later correction keeps the students' results. The
 //! students' copy leaves out what the page never shows them.
 
-use xxhash_rust::xxh64::xxh64;
-
 use super::course::outline::{Item, Kind, Outline};
 use super::course::{self, is_course};
-use super::read::{OWN, prose_without_comments, with_identity, without_private_parts};
+use super::read::{prose_without_comments, with_identity, without_private_parts};
 use super::version::Version;
 use super::{FullLesson, own};
 use interleave_scenario::diagnostic::quote;
@@ -96,10 +94,7 @@ pub fn identified(text: &str, earlier: &[String], seed: u64) -> String {
                 (lesson.id.clone(), lesson.shared.clone())
             }
             // A file that was rewritten into another lesson must not pass for the first.
-            None => {
-                let origin = format!("{place} {}", taken.join(" "));
-                (format!("{OWN}{:016x}", xxh64(origin.as_bytes(), seed)), Vec::new())
-            }
+            None => (own::new_id(&format!("{place} {}", taken.join(" ")), seed), Vec::new()),
         };
         item.text = with_identity(&item.text, Some(&id), &shared);
         taken.push(id);

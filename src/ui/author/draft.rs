@@ -15,6 +15,8 @@ use crate::ui::state::store::lessons::{COURSE_EDITOR, EDITOR};
 pub enum Change {
     /// Opens another draft. The present one stays among the earlier ones.
     Open(Document),
+    /// The same for the text of a file.
+    Load(String),
     /// Types, and so gets this text. The flag says whether the whole text was selected.
     Type(String, bool),
     /// Edits a course in its form, and so gets this text.
@@ -29,9 +31,7 @@ impl Change {
     /// Opens the text of a file. With `joins`, a lesson is added to the present course instead.
     pub fn of_file(text: String, joins: bool) -> Result<Change, String> {
         match () {
-            () if !joins || is_course(&text) => {
-                Ok(Change::Open(Document::opened(&text, storage::now())))
-            }
+            () if !joins || is_course(&text) => Ok(Change::Load(text)),
             () if is_lesson(&text) => Ok(Change::Add(normalized(&text))),
             () => Err("this is neither a lesson nor a course".to_string()),
         }
@@ -41,9 +41,14 @@ impl Change {
     pub fn apply(self, old: &Document) -> (Document, bool) {
         let (new, keeps_old) = match self {
             Change::Open(new) => return (open(new), true),
+            Change::Load(text) => {
+                let new = Document::opened(&text, storage::now());
+                let drafts = storage::read(|keeper| keeper.documents(&new.kind));
+                return (open(new.after(old, &drafts)), true);
+            }
             // A link in place of the whole text opens what it carries.
             Change::Type(text, _) if let Some(Ok(markdown)) = files::unpack(&text) => {
-                return (open(Document::opened(&markdown, storage::now())), true);
+                return Change::Load(markdown).apply(old);
             }
             Change::Type(text, is_all) => {
                 let is_other = is_rewrite(&old.text, &text);

@@ -99,6 +99,32 @@ fn a_correction_of_wording_keeps_saved_results_and_hand_ins() {
 }
 
 #[test]
+fn a_file_without_an_id_can_be_corrected_outside_the_editor() {
+    let unrelated =
+        Document::opened(&LESSON.replace("Two leaders", "B").replace("seed 1", "seed 3"), 1);
+    let mut draft = Document::opened(LESSON, 2).after(&unrelated, &[]);
+    let first = lesson(&share(&mut draft).1.text);
+    let corrected = edited(&edited(LESSON, "the followers do", "they do"), "wait 1s", "wait 2s");
+    let renamed = edited(&corrected, "Two leaders", "Split brain");
+
+    let (blank, drafts) = (Document::blank(false, 3), [unrelated.clone(), draft.clone()]);
+    for (mut opened, changed) in [
+        (Document::opened(&corrected, 4).after(&unrelated, &drafts), vec!["A second one"]),
+        (Document::opened(&renamed, 4).after(&draft, &drafts), vec!["A second one"]),
+        // Another computer knows nothing of the first version.
+        (Document::opened(&renamed, 4).after(&blank, &[]), vec![]),
+    ] {
+        let (file, second) = share(&mut opened);
+        assert_eq!(second.changed, changed);
+        let browser = Browser::default();
+        browser.solve(&first);
+        let (results, reopened) = browser.visit(&lesson(&second.text));
+        assert_eq!((results.score(), reopened), (1, vec![1]));
+        assert_eq!(grade(&[lesson(&file)], &[link(&first, "")])[0].0, Some(1));
+    }
+}
+
+#[test]
 fn tasks_keep_their_results_in_another_order() {
     let timed = edited(LESSON, "```exercise", "```stage\nat: 1.2s\n```\n\n```exercise");
     let (head, steps) = timed.split_once("## One leader").expect("a step");

@@ -23,6 +23,17 @@ impl Document {
         Document::copied(text, now).with_pasted_text()
     }
 
+    /// The same opened draft, as a possible correction that was made outside the editor: of the latest
+    /// of some `drafts` that has its title, or else of the `present` one.
+    pub fn after(mut self, present: &Document, drafts: &[Document]) -> Document {
+        let may_be_shared = |it: &&Document| it.kind == self.kind && !it.earlier.is_empty();
+        let namesakes = drafts.iter().filter(|it| it.title == self.title);
+        if let Some(last) = namesakes.chain([present]).find(may_be_shared) {
+            self.earlier.splice(..0, last.offered().earlier);
+        }
+        self
+    }
+
     /// The same draft with another text. A course stays one while its text looks like neither.
     pub fn edited(&self, text: &str) -> Document {
         let is_course = is_course(text) || (self.is_course() && !is_lesson(text));
