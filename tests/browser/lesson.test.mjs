@@ -155,7 +155,7 @@ for (const [name, press] of Object.entries({ mouse: MOUSE, keyboard: KEYBOARD })
   test(`a lesson by ${name}`, FROZEN, (fixture) => play(fixture, 'who-is-in-charge', press));
 }
 
-journey('a lesson goes on where it was left, and the course marks it when it is done', async (fixture) => {
+journey('a lesson goes on where it was left, and the course marks it when it is done', FROZEN, async (fixture) => {
   const { page, server } = fixture;
   const steps = await visit(fixture, 'one-at-a-time');
   await nextStep(page);
@@ -165,8 +165,15 @@ journey('a lesson goes on where it was left, and the course marks it when it is 
   await heading(page, steps[1]).waitFor();
   await page.locator('.lesson-steps button').last().click();
   await heading(page, steps.at(-1)).waitFor();
+  const row = page.locator('[data-lesson=one-at-a-time]');
   await page.goto(`${server.root}course/`);
-  await page.locator('[data-lesson=one-at-a-time]').getByText('done').waitFor();
+  await row.getByText(`step ${steps.length}`).waitFor();
+
+  await visit(fixture, 'one-at-a-time');
+  await page.locator('.lesson-steps button').first().click();
+  await play(fixture, 'one-at-a-time', MOUSE);
+  await page.goto(`${server.root}course/`);
+  await row.getByText('done').waitFor();
 });
 
 // The review of lessons draws them at these sizes: `SCREENS` in crates/lesson/src/screens.rs.

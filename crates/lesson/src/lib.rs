@@ -22,6 +22,7 @@ mod full;
 pub mod grade;
 pub mod gradebook;
 pub mod hand_in;
+pub mod id;
 pub mod inbox;
 pub mod handout;
 pub mod judge;

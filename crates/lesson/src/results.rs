@@ -5,7 +5,7 @@ use xxhash_rust::xxh64::xxh64;
 
 use super::attempt::Attempt;
 use super::version::{ChoiceId, TaskId, Version};
-use super::{Answers, Lesson, Prediction, Step, Task, own};
+use super::{Answers, Lesson, Prediction, Step, Task, id};
 
 /// A reader's results in one version of a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -126,7 +126,7 @@ impl Results {
     /// Our lessons need no keys, because the program has all their editions.
     pub fn identified(mut self, lesson: &Lesson) -> Results {
         // The preview of an own lesson has no id.
-        if !own::is_id(&lesson.id) && !lesson.id.is_empty() {
+        if !id::is_own(&lesson.id) && !lesson.id.is_empty() {
             return self;
         }
         let present = lesson.version();
@@ -155,7 +155,7 @@ impl Results {
     pub fn belongs_to(&self, lesson: &Lesson) -> bool {
         let has_ids = lesson.has_id && !self.id.is_empty();
         // Two versions of a file without an id may have got different ones.
-        let is_derived = own::is_derived(&self.id) || own::is_derived(&lesson.id);
+        let is_derived = id::is_derived(&self.id) || id::is_derived(&lesson.id);
         if has_ids && (self.id == lesson.id || !is_derived) {
             return self.id == lesson.id;
         }

@@ -7,7 +7,7 @@ use super::course::outline::{Item, Kind, Outline};
 use super::course::{self, is_course};
 use super::read::{prose_without_comments, with_identity, without_private_parts};
 use super::version::Version;
-use super::{FullLesson, own};
+use super::{FullLesson, id, own};
 use interleave_scenario::diagnostic::quote;
 
 /// What students get of a lesson or a course.
@@ -94,7 +94,7 @@ pub fn identified(text: &str, earlier: &[String], seed: u64) -> String {
                 (lesson.id.clone(), lesson.shared.clone())
             }
             // A file that was rewritten into another lesson must not pass for the first.
-            None => (own::new_id(&format!("{place} {}", taken.join(" ")), seed), Vec::new()),
+            None => (id::new(&format!("{place} {}", taken.join(" ")), seed), Vec::new()),
         };
         item.text = with_identity(&item.text, Some(&id), &shared);
         taken.push(id);

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use super::analysis::{self, Jump};
-use super::lab::Played;
 use super::module::ModuleFile;
 use super::panes::{Context, Dialog, MenuStyle, Tab};
 use super::passage::Passage;
+use super::played::Played;
 use super::scene::Selection;
 use super::source::OpenError;
 use super::spacetime::{self, LogText};

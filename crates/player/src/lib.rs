@@ -29,6 +29,7 @@ pub mod form;
 pub mod unsent;
 pub mod panes;
 pub mod passage;
+pub mod played;
 pub mod script;
 pub mod stage;
 pub mod fitting;

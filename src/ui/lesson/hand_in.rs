@@ -9,7 +9,7 @@ use super::bookmark;
 use super::speech::{fill, say};
 use crate::lesson::language::Language;
 use crate::lesson::language::words::{self, Word};
-use crate::lesson::{FullLesson, own};
+use crate::lesson::{FullLesson, id};
 use crate::ui::components::files::file_name;
 use crate::ui::hooks::scroll::{self, Edge};
 use crate::ui::hooks::{browser, sandbox, storage};
@@ -94,7 +94,7 @@ fn question(language: &Language, lessons: &[Rc<FullLesson>], is_course: bool) ->
         let quoted = |title: &String| language.fill(words::QUOTED, &[title]);
         let others = storage::read(|keeper| keeper.other_titles(lesson));
         all.extend([&lesson.title].into_iter().chain(&others).map(quoted));
-        of_site.extend((is_course && !own::is_id(&lesson.id)).then(|| quoted(&lesson.title)));
+        of_site.extend((is_course && !id::is_own(&lesson.id)).then(|| quoted(&lesson.title)));
     }
     let mut sentences = vec![language.say(words::DELETE_QUESTION).to_string()];
     for (word, titles) in [(words::DELETE_LESSONS, all), (words::DELETE_ON_SITE, of_site)] {

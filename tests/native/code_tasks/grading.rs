@@ -82,7 +82,8 @@ fn links_and_learning_platforms_keep_code_unchanged() {
     let code = format!("\n\t// “Zoë” # | \\ </script>  \r\n\n{}// 李", solution());
     let (lessons, results) = ([Rc::new(read(example()))], claim(example(), &code));
     assert_eq!(visit(example(), Some(results.clone())).solved_code(), Some(&*code));
-    assert_eq!(hand_in::find_all(&link_of(example(), &code)), [Ok(results.clone())]);
+    let identified = results.clone().identified(&lessons[0]);
+    assert_eq!(hand_in::find_all(&link_of(example(), &code)), [Ok(identified)]);
     assert_eq!(grade::grade(&lessons[0], &results).map(|it| it.score()), Ok(1));
 
     let mut state = State::new(&lessons);
@@ -104,7 +105,9 @@ fn code_that_a_platform_has_no_room_for_keeps_its_score_and_is_reported() {
     let (back, _) = State::resume(&lessons, &text).expect("an attempt");
     assert_eq!((detail, back.score()), (Detail::SomeMoves, Some(100)));
     let grade = grade::grade(&lessons[0], &back.lessons[0].results).expect("a grade");
-    assert_eq!(grade.remarks, ["in step 1, the learning platform had no room for the code"]);
+    let remark =
+        "in step 1, the link claims the point, but the learning platform had no room for the code";
+    assert_eq!((grade.score(), grade.remarks), (0, vec![remark.to_string()]));
 }
 
 #[test]

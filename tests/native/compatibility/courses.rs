@@ -59,9 +59,13 @@ fn a_course_passes_check_and_its_links_hold_its_file() {
     let checked = printed(["check", "course/course.md", "--json"]);
     let checked: Value = serde_json::from_str(&checked).expect("JSON");
     assert!(checked[0]["passed"] == true && checked[0]["course_lessons"] == 3, "{checked}");
-    for link in [stored("course.link"), printed(["link", "course/course.md"])] {
-        assert_eq!(text_of(&link), stored("course.md"));
-    }
+    let file = stored("course.md");
+    assert_eq!(text_of(&stored("course.link")), file);
+
+    // A new link leaves out the solution of the code task.
+    let (before, rest) = file.split_once("```js solution").expect("a solution");
+    let (_, after) = rest.split_once("```").expect("its end");
+    assert_eq!(text_of(&printed(["link", "course/course.md"])), format!("{before}{after}"));
 }
 
 /// Checks `tests/links/courses.txt`. Its courses name lessons of the site, by id or by address.

@@ -11,7 +11,7 @@ use crate::grade::OTHER_VERSION;
 use crate::hand_in::HandIn;
 use crate::results::{Record, Results};
 use crate::revisions::Engine;
-use crate::{FullLesson, own};
+use crate::{FullLesson, id};
 
 /// A lesson that has tasks.
 pub struct Part {
@@ -69,7 +69,7 @@ impl Part {
     /// Returns true for results in some version of the lecturer's own lesson.
     fn is_own(&self, results: &Results) -> bool {
         let lesson = &self.versions[0].lesson;
-        own::is_id(&lesson.id) && results.belongs_to(lesson)
+        id::is_own(&lesson.id) && results.belongs_to(lesson)
     }
 
     /// Returns the results in another version of an own lesson as results in the lecturer's, and those

@@ -5,24 +5,6 @@ use super::tidy::{is_margin, tidy};
 use super::{ID, KEYS, SHARED, normalized};
 use crate::version::Version;
 
-/// What the id of an own lesson begins with. No id of the site has a dot.
-pub const OWN: &str = "own.";
-/// The same for one that got its id from its place in a course.
-pub const IN_COURSE: &str = "course.";
-
-/// The maximum length of the value of `id`.
-const ID_MAX: usize = 64;
-
-/// Returns the id of a lesson, given the value of its `id` line.
-pub fn read_id(value: &str) -> Result<String, String> {
-    let (prefix, name) = value.strip_prefix(IN_COURSE).map_or((OWN, value), |it| (IN_COURSE, it));
-    let is_allowed = |it: char| it.is_ascii_alphanumeric() || it == '-' || it == '_';
-    match (1..=ID_MAX).contains(&name.len()) && name.chars().all(is_allowed) {
-        true => Ok(format!("{prefix}{name}")),
-        false => Err(format!("`{ID}` needs 1 to {ID_MAX} letters, digits, `-` or `_`")),
-    }
-}
-
 /// Returns a lesson's file with this id, if there is one, and these versions in place of its own.
 pub fn with_identity(text: &str, id: Option<&str>, shared: &[Version]) -> String {
     let tidied = tidy(text, &mut Vec::new());
@@ -30,7 +12,7 @@ pub fn with_identity(text: &str, id: Option<&str>, shared: &[Version]) -> String
     let is_old = |number: usize| {
         front.entries.iter().any(|it| it.line == number && [ID, SHARED].contains(&it.key))
     };
-    let id = id.map(|id| format!("{ID}: {}", id.strip_prefix(OWN).unwrap_or(id)));
+    let id = id.map(|id| format!("{ID}: {}", crate::id::write(id)));
     let new =
         Vec::from_iter(id.into_iter().chain(shared.iter().map(|it| format!("{SHARED}: {it}"))));
 

@@ -33,7 +33,7 @@ pub(crate) use self::fence::{Fence, Kind as BlockKind, split_info};
 use self::front::{Front, list};
 #[doc(hidden)]
 pub use self::front::{is_rule, scalar};
-pub(crate) use self::identity::{IN_COURSE, OWN, with_identity};
+pub(crate) use self::identity::with_identity;
 pub(crate) use self::private::{prose_without_comments, without_private_parts};
 pub use self::scenario::needs_library;
 use self::tidy::is_margin;
@@ -195,7 +195,7 @@ fn set(full: &mut FullLesson, entry: &Entry) -> Result<(), String> {
     match entry.key {
         "title" => lesson.title = value,
         "question" => lesson.question = value,
-        ID => (lesson.id, lesson.has_id) = (identity::read_id(&entry.words())?, true),
+        ID => (lesson.id, lesson.has_id) = (crate::id::read(&entry.words())?, true),
         SHARED => lesson.shared.push(entry.words().parse()?),
         "topic" => lesson.topic = value,
         "description" => lesson.description = value,

@@ -20,15 +20,14 @@ use std::rc::Rc;
 
 pub use self::frame::Frame;
 pub use self::reader::Reader;
-pub use self::resume::Played;
 use self::tune::Untuned;
-use self::turns::Turns;
 use self::undo::Undo;
 use super::analysis::{self, Analyzer};
 use super::command::{Command, WATCH_ONLY};
 use super::describe;
 use super::effect::Effect;
 use super::panes::Dialog;
+use super::played::Turns;
 use super::run::Player;
 use super::scene::Scene;
 use super::shell::{Notice, Shell, StageOnly};

@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use super::Lab;
 use super::revise::outcome_time;
-use super::turns::Turns;
 use super::undo::{Change, branches_notice};
 use crate::analysis::{Analysis, Analyzer};
 use crate::command::Presentation;
 use crate::effect::Effect;
 use crate::panes::Dialog;
 use crate::passage::Sequel;
+use crate::played::Turns;
 use crate::scene::Selection;
 use crate::shell::{Notice, Offer, StageOnly};
 use crate::source::{self, OpenError, Opened};

@@ -1,43 +1,13 @@
 //! Brings back what a reader has played in a step of a lesson.
 
-use serde::{Deserialize, Serialize};
-
-use super::turns::Turns;
 use super::{Lab, Reader};
+use crate::played::Played;
 use crate::run::stored;
 use crate::source;
-use interleave_model::types::Time;
 use interleave_scenario::link::Position;
 use interleave_scenario::parse_full;
 use interleave_sim::session::Watch;
 use interleave_sim::tree::Tree;
-
-/// A run with the reader's moves, at its moment.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Played {
-    /// The scenario with the reader's edits and actions.
-    pub text: String,
-    /// The same without those actions.
-    base: String,
-    /// The time, and the number of its events that have happened.
-    position: Option<(Time, Option<u32>)>,
-    turns: Turns,
-}
-
-impl Played {
-    pub fn from_json(json: &str) -> Option<Played> {
-        serde_json::from_str(json).ok()
-    }
-
-    pub fn to_json(&self) -> String {
-        serde_json::to_string(self).unwrap_or_default()
-    }
-
-    /// Returns true if only their moments differ.
-    pub fn has_moves_of(&self, other: &Played) -> bool {
-        self.text == other.text && self.turns == other.turns
-    }
-}
 
 impl Reader<'_> {
     /// What the reader has played. `None` if that is still the step's own `scenario`, without a move.

@@ -3,80 +3,16 @@
 //! The run arrives at the same positions as [`interleave_lesson::attempt::Attempt::by_buttons`], however
 //! quickly the reader presses and however long a frame takes.
 
-use std::collections::VecDeque;
-
-use serde::{Deserialize, Serialize};
-
 use super::Lab;
 use crate::command::Pressing;
 use crate::passage::Sequel;
+use crate::played::{Cue, Position, Target, Turns};
 use crate::shell::Notice;
 use crate::source;
 use interleave_lesson::Suggestion;
 use interleave_lesson::attempt::Move;
 use interleave_model::types::Time;
 use interleave_scenario::limits::MAX_TIME;
-
-/// What is left to play, and what the reader has done.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct Turns {
-    cues: VecDeque<Cue>,
-    target: Option<Target>,
-    /// The reader's moves in words, each with the position before it.
-    made: Vec<(Position, String)>,
-}
-
-/// A time and a number of events.
-type Position = (Time, u64);
-
-/// The time up to which the run is playing.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-struct Target {
-    time: Time,
-    /// False if the reader may take over before that time.
-    is_binding: bool,
-}
-
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-enum Cue {
-    /// The button with this label begins.
-    Begin(String),
-    Act(String),
-    Wait(Time),
-    /// A wait that a later press has overtaken.
-    Skip(Time),
-    /// The rest of a wait that a reload has interrupted, up to this time.
-    Reach(Time),
-    Pause,
-    PlayOn,
-}
-
-impl Turns {
-    /// Gives up what is left to play.
-    pub(super) fn cancel(&mut self) {
-        self.cues.clear();
-        self.target = None;
-    }
-
-    /// Returns true once the reader has made a move.
-    pub(super) fn has_moves(&self) -> bool {
-        !self.made.is_empty()
-    }
-
-    /// The same turns for a paused run. It goes to the end of a wait at once.
-    pub(super) fn resumed(&self) -> Turns {
-        let mut turns = self.clone();
-        if let Some(target) = turns.target.take().filter(|target| target.is_binding) {
-            turns.cues.push_front(Cue::Reach(target.time));
-        }
-        turns
-    }
-
-    /// Returns true while something is left to play.
-    pub(super) fn is_pending(&self) -> bool {
-        self.target.is_some() || !self.cues.is_empty()
-    }
-}
 
 impl Lab {
     /// Plays up to a time, and rests after all its events.
@@ -223,9 +159,9 @@ impl Lab {
 mod tests {
     use super::*;
     use crate::command::{Command, Presentation};
-    use crate::lab::Played;
     use crate::lab::testing::{SILENT, STORY};
     use crate::passage::Passage;
+    use crate::played::Played;
     use interleave_lesson::attempt::Attempt;
     use interleave_lesson::{Exercise, Step, Task, library};
     use interleave_sim::session::Watch;

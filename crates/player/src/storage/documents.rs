@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh64::xxh64;
 
 use super::{File, Keeper};
-use crate::lab::Played;
+use crate::played::Played;
 use interleave_model::view::writing::file_stem;
 
 /// What the keys of documents begin with. The kind, a hash and any learner follow.

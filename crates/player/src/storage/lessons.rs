@@ -10,7 +10,7 @@ use super::{Document, File, Keeper, Kind, Place};
 use interleave_lesson::progress::Progress;
 use interleave_lesson::results::Results;
 use interleave_lesson::saved::Saved;
-use interleave_lesson::{FullLesson, Lesson, hand_in, own};
+use interleave_lesson::{FullLesson, Lesson, hand_in, id};
 use interleave_scenario::parse::protocols_in;
 
 /// With the id of a lesson, the key of the reader's step, or of [`DONE`]. The pages of the site read it.
@@ -170,9 +170,9 @@ impl Keeper {
 
     /// An own lesson whose file gives no id has another one after each correction.
     fn relatives(&self, lesson: &Lesson) -> Relatives {
-        let keys = if own::is_id(&lesson.id) { self.keys() } else { Vec::new() };
+        let keys = if id::is_own(&lesson.id) { self.keys() } else { Vec::new() };
         let relative = |key: &String| {
-            let id = key.strip_prefix(RESULTS).filter(|id| own::is_id(id) && *id != lesson.id)?;
+            let id = key.strip_prefix(RESULTS).filter(|id| id::is_own(id) && *id != lesson.id)?;
             let results = Saved::from_json(&self.read(key)?)?.latest().clone();
             results.belongs_to(lesson).then(|| (id.to_string(), results))
         };

@@ -2,11 +2,11 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::visit::Visit;
+use super::Visit;
 use crate::lesson::Task;
 use crate::lesson::attempt::Verdict;
 use crate::lesson::beat::Phase;
-use crate::player::lab::Played;
+use crate::player::played::Played;
 use crate::player::storage::{Document, Kind, Place};
 use crate::types::Time;
 use crate::ui::hooks::{browser, history, storage};
@@ -111,7 +111,7 @@ impl Visit {
     }
 
     /// Saves the present moment, unless the lesson is a preview.
-    pub(super) fn save_moment(&self) {
+    pub fn save_moment(&self) {
         let scene = self.store.scene();
         if scene.seeking || !self.is_ready() || self.is_resuming() {
             return;

@@ -1,5 +1,7 @@
 //! Connects the reader's progress to the run, to the browser's storage and to the page around it.
 
+mod moment;
+
 use std::cell::{Cell, Ref, RefCell};
 use std::rc::Rc;
 
@@ -8,8 +10,9 @@ use web_sys::{CustomEvent, MouseEvent};
 use yew::Callback;
 use yew::functional::UseForceUpdateHandle;
 
+use self::moment::Kept;
+pub use self::moment::Moment;
 use super::bookmark;
-use super::moment::{Kept, Moment};
 use crate::lesson::attempt::{Attempt, Verdict};
 use crate::lesson::beat::Phase;
 use crate::lesson::challenge::{self, Challenge, Design};
@@ -55,7 +58,7 @@ pub struct Visit {
     draft: RefCell<Option<Rc<Draft>>>,
     /// The run of a challenge that was last observed.
     seen: Cell<(u32, u32)>,
-    pub(super) kept: RefCell<Kept>,
+    kept: RefCell<Kept>,
     /// The moment before a reload, until the stage has the run of its step.
     reloaded: RefCell<Option<Moment>>,
 }
@@ -161,7 +164,7 @@ impl Visit {
     }
 
     /// Returns true until the moment before a reload is on the stage again.
-    pub(super) fn is_resuming(&self) -> bool {
+    fn is_resuming(&self) -> bool {
         self.reloaded.borrow().is_some()
     }
 
@@ -326,7 +329,7 @@ impl Visit {
     }
 
     /// Marks the servers that the answer has so far.
-    pub(super) fn mark_entered(&self) {
+    fn mark_entered(&self) {
         let Some(Blank { form, .. }) = self.progress().step().blank() else { return };
         let chosen = self.servers_of_blank().into_iter();
         let chosen = chosen.filter(|(nth, _)| form.part(self.entered.get(), *nth) == 1);
