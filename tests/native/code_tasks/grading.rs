@@ -161,7 +161,8 @@ fn hostile_code_fails_with_its_cause_and_the_next_student_is_graded() {
     let rows = rows(example(), &[&cases.map(|(code, _)| code)[..], &[&solution()]].concat(), &[]);
     for (row, (_, cause)) in rows.iter().zip(cases) {
         assert!(
-            row.starts_with("0,0,1,\"in step 1, the code fails") && row.contains(cause),
+            row.starts_with("0,0,1,\"in step 1, the link claims the point, but the code fails")
+                && row.contains(cause),
             "{row}"
         );
     }

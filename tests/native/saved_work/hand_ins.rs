@@ -81,3 +81,15 @@ fn a_row_without_a_sender_among_others_says_so() {
     let rows = grade("two-leaders.md", "-", &table);
     assert_eq!(Vec::from_iter(rows.iter().map(|row| &row[1])), ["", "the sender is unknown"]);
 }
+
+#[test]
+fn the_number_of_an_anonymous_response_is_no_identity() {
+    let table = format!("ID;Email;Name;Your link\n1;anonymous;;{}\n", link("Ada"));
+    let [[score, remark, identity]] = &grade("two-leaders.md", "-", &table)[..] else {
+        panic!("expected one row");
+    };
+    assert_eq!(
+        [score, remark, identity],
+        ["2", "the sender is unknown, as the form was anonymous", ""]
+    );
+}

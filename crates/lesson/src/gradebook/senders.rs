@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use deunicode::deunicode;
+
 use super::Row;
 
 /// Something that tells one person from another.
@@ -66,17 +68,20 @@ fn mail_in(identity: &str) -> Option<&str> {
 
 /// Returns true if an identity has a name, and a signature is no form of it.
 fn is_other_name(signature: &str, identity: &str) -> bool {
-    let (signature, identity) = (signature.to_lowercase(), identity.to_lowercase());
+    let (signature, identity) = (in_ascii(signature), in_ascii(identity));
     let mail = mail_in(&identity).unwrap_or_default();
-    let account = words(mail.split('@').next().unwrap_or_default());
+    let local_part = mail.split('@').next().unwrap_or_default();
+    let account = words(local_part);
     let (signed, without_mail) =
         (words(&signature), identity.replace(mail, "").replace("_late_", "_"));
     let name = words(&without_mail);
 
-    // An id such as `s1234567` or `al7` has no name to compare.
-    let has_name = name.iter().chain(&account).any(|word| word.chars().count() > 2);
+    // An id or a nickname, such as `s1234567` or `coolcat99`, has no name to compare.
+    let parts = [&without_mail, local_part].map(|it| it.split(|it: char| !it.is_alphanumeric()));
+    let names = parts.into_iter().flatten().filter(|it| it.chars().all(char::is_alphabetic));
+    let has_name = names.map(str::len).sum::<usize>() > 2;
     let is_known = |word: &&str| {
-        let is_initial = word.chars().count() == 1;
+        let is_initial = word.len() == 1;
         name.iter().chain(&account).any(|it| it == word || is_initial && it.starts_with(word))
     };
     has_name
@@ -85,7 +90,14 @@ fn is_other_name(signature: &str, identity: &str) -> bool {
         && ![&name, &account].iter().any(|words| is_made_of(&words.concat(), &signed))
 }
 
-/// Returns true for the likes of `ada`, `lovelaceada` and `alovelace`, given `ada` and `lovelace`.
+/// A name in lower case and in ASCII, without apostrophes. `ü`, `ue` and `u` give the same.
+fn in_ascii(name: &str) -> String {
+    let name = deunicode(name).to_lowercase().replace('\'', "");
+    name.replace("ae", "a").replace("oe", "o").replace("ue", "u")
+}
+
+/// Returns true for the likes of `ada`, `lovelaceada` and `alovelace`, given `ada` or `a`, and
+/// `lovelace`.
 fn is_made_of(letters: &str, signed: &[&str]) -> bool {
     if let [only] = signed {
         return letters.starts_with(only) || letters.ends_with(only);
@@ -93,9 +105,10 @@ fn is_made_of(letters: &str, signed: &[&str]) -> bool {
     let (whole, others): (Vec<&str>, Vec<&str>) =
         signed.iter().partition(|word| word.len() > 1 && letters.contains(**word));
     let rest = whole.iter().fold(letters.to_string(), |rest, word| rest.replacen(word, "", 1));
-    !whole.is_empty()
-        && rest.chars().count() <= others.len()
-        && rest.chars().all(|initial| others.iter().any(|word| word.starts_with(initial)))
+    let has_initials = rest.len() <= others.len()
+        && rest.chars().all(|initial| others.iter().any(|word| word.starts_with(initial)));
+    let is_abbreviated = others.iter().any(|word| word.len() == 1 && rest.starts_with(word));
+    !whole.is_empty() && (has_initials || is_abbreviated)
 }
 
 fn words(text: &str) -> Vec<&str> {
@@ -123,8 +136,20 @@ mod tests {
                 assert!(!is_other_name(signature, identity), "{signature}: {identity}");
             }
         }
-        assert!(!is_other_name("A. Lovelace", "Ada Lovelace_101"));
-        assert!(!is_other_name("Ada Lovelace", "alovelace@example.org"));
+        for (signature, identity) in [
+            ("A. Lovelace", "Ada Lovelace_101"),
+            ("A. Lovelace", "lovelaceada_101"),
+            ("Ada Lovelace", "alovelace@example.org"),
+            ("Ada Lovelace", "coolcat99@example.org"),
+            ("Kurt Goedel", "Kurt Gödel_7"),
+            ("Kurt Gödel", "godelkurt_7"),
+            ("Erdos Pal", "Pál Erdős_7"),
+            ("Jan Lukasiewicz", "Jan Łukasiewicz_7"),
+            ("jean dalembert", "Jean d’Alembert_7"),
+            ("Andrei Markov", "Андрей Марков_7"),
+        ] {
+            assert!(!is_other_name(signature, identity), "{signature}: {identity}");
+        }
     }
 
     #[test]
@@ -134,6 +159,8 @@ mod tests {
             ("Student One", "twostudent_15"),
             ("Byron Lovelace", "Lovelace, Ada"),
             ("Ann", "Joanna Smith"),
+            ("Alina", "Li Na_15"),
+            ("B. Lovelace", "lovelaceada_101"),
             ("Ada Lovelace", "bob@example.org"),
             ("Example", "bob@example.org"),
         ] {

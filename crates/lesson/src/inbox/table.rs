@@ -13,6 +13,8 @@ const GUESSED: &str = "the identity is a guess, as no column has a header such a
 const TRANSPOSED: &str = "the sender is unknown, as the row begins with a label; \
     each student needs a row, not a column";
 
+const ANONYMOUS: &str = "the sender is unknown, as the form was anonymous";
+
 /// A row of a table.
 #[derive(Default)]
 pub struct Row {
@@ -159,6 +161,12 @@ pub fn deliveries<'a>(file: &str, mut rows: impl Iterator<Item = Row> + 'a) -> D
         if row.is_labelled_list() {
             (identity, platform_id) = Default::default();
             doubts.push(TRANSPOSED.to_string());
+        } else if is_anonymous(&row, &labels) {
+            // Its `ID` counts the responses. Only a question of the form may name the student.
+            let asked = |(_, label): &(usize, Label)| !matches!(label, Label::Id | Label::Mail);
+            identity = identity_of(&row, &Vec::from_iter(labels.iter().copied().filter(asked)));
+            platform_id.clear();
+            doubts.extend(identity.is_empty().then(|| ANONYMOUS.to_string()));
         } else if must_guess && row.cells.iter().any(|(_, content)| !content.has_link()) {
             doubts.push(if identity.is_empty() { identity::MISSING } else { GUESSED }.to_string());
         }
@@ -172,6 +180,11 @@ pub fn deliveries<'a>(file: &str, mut rows: impl Iterator<Item = Row> + 'a) -> D
             ..Delivery::default()
         }
     }))
+}
+
+/// Microsoft Forms writes this word for the address of someone who is not signed in.
+fn is_anonymous(row: &Row, labels: &[(usize, Label)]) -> bool {
+    row.values().any(|(column, it)| it == "anonymous" && labels.contains(&(column, Label::Mail)))
 }
 
 fn id_of(row: &Row, labels: &[(usize, Label)], id_column: Option<usize>) -> String {
