@@ -66,12 +66,14 @@ pub fn open_dropped(store: &Store, files: Option<FileList>) {
 }
 
 /// Loads them when the reader opens a dialog or a tab. The full laboratory loads them after its first
-/// picture, so that no click has to wait. Returns true while they are on their way.
+/// picture, so that no click has to wait, but not while the network `is_busy` with other parts. Returns
+/// true while they are on their way.
 #[hook]
-pub fn use_loading(store: &Store, shell: &Shell) -> bool {
+pub fn use_loading(store: &Store, shell: &Shell, is_busy: bool) -> bool {
     let tab = shell.open_tab().filter(|tab| !matches!(tab, Tab::Design | Tab::Code | Tab::Rules));
     // Those three tabs can be used without them, and only their warnings come later.
-    let is_wanted = shell.query.controls == Controls::Full || shell.open_tab().is_some();
+    let is_wanted =
+        (shell.query.controls == Controls::Full && !is_busy) || shell.open_tab().is_some();
     let need = (shell.dialog, tab, is_wanted);
     let is_needed = need != (None, None, false) && get().is_none();
     let has_failed = use_state(|| false);

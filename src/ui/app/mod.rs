@@ -79,11 +79,11 @@ pub fn App(props: &AppProps) -> Html {
         },
     );
     use_effect(browser::focus_new_menu);
-    let is_loading = deferred::use_loading(store, shell)
-        | deferred::use_diagram(store, shell)
+    let is_loading = deferred::use_diagram(store, shell)
         | controls::use_sliders(store, view, shell)
         | exercise::use_loading(store, shell)
         | design::use_loading(store, view, shell);
+    let is_loading = is_loading | deferred::use_loading(store, shell, is_loading);
     let (query, is_home) = (&shell.query, home::is_here());
     let full = shell.has_header();
     // A frame shows the panels that its author has asked for, also on a slide.
