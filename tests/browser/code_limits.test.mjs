@@ -56,7 +56,7 @@ test('a trial of slow code can be stopped, also without a worker', { clock: { re
 test('the code is edited in a sandboxed frame, and only read in a locked one', { sandbox: 'allow-scripts' }, async ({ open, app }) => {
   await open({ query: 'embed=1&panels=timeline,narration,code', hash: linkTo(ECHO) });
   await breakEcho(app);
-  await sees(app, '.code-note', 'cannot store your draft');
+  await sees(app, '#unsaved', 'has not saved your work');
 
   await open({ query: 'embed=1&panels=code&edit=0', hash: linkTo(ECHO) });
   await editor(app).press('x');

@@ -251,7 +251,7 @@ test('typing replaces a name, and the design is offered again on the next visit'
   await page.locator('#design-name:focus').waitFor();
   await page.keyboard.type('Shop\n');
   await form(page, 'Shop');
-  await page.waitForFunction(() => /Shop/.test(localStorage.getItem('interleave-design')));
+  await page.waitForFunction(() => Object.values(localStorage).some((stored) => /\bShop\b/.test(stored)));
 
   await page.goto(server.root);
   await page.getByRole('link', { name: 'Design your own system' }).click();

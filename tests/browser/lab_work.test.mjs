@@ -87,7 +87,10 @@ test('another subject of the home page can be undone, and stays after a reload',
   await open(HOME);
   await crash(page);
   const left = await pause(page);
-  await button(page, 'Paxos').click();
+  for (const subject of ['Paxos', 'Clocks']) {
+    await button(page, subject).click();
+    await page.getByRole('button', { name: subject, pressed: true }).waitFor();
+  }
   await button(page.locator('.notice'), 'Undo').click();
   await returnsTo(page, left);
 
@@ -130,7 +133,17 @@ journey('the SQL dialog keeps its text until it runs or is discarded', LAPTOP, a
   await reload(page);
   await button(page, 'Set up').click();
   await holds(field, script);
+  const second = await page.context().newPage();
+  await second.goto(page.url());
+  await button(second, 'Set up').click();
+  await holds(second.getByLabel('SQL', { exact: true }), script);
+  await second.close();
+
   await button(page, 'Discard the changes').click();
+  await button(page, 'Cancel').click();
+  await holds(field, script);
+  await button(page, 'Discard the changes').click();
+  await button(page, 'Discard').click();
   await holds(field, running);
 });
 

@@ -79,6 +79,16 @@ journey('two tabs of the editor keep both texts', async (fixture) => {
   await hasText(page, LESSON.replace('Two leaders', 'Newer'));
 });
 
+test('a text that is removed from a course is among the drafts after a reload', async ({ open, page }) => {
+  await open({ hash: '#/write' });
+  await field(page).fill('---\ncourse: Term\n---\n\nBring a pencil.\n\nlesson: who-is-in-charge\n');
+  await press(page, 'Contents');
+  await page.getByRole('button', { name: /^Remove: Text/ }).click();
+  await reload(page);
+  await page.getByLabel('Earlier drafts').selectOption({ label: 'Term' });
+  await eventually(async () => assert.match(await page.evaluate(() => history.state), /Bring a pencil/));
+});
+
 test('a second tab that goes to the last step keeps the marks of the first', async (fixture) => {
   const { open, page } = fixture;
   await open({ hash: hashOf(LESSON) });
@@ -99,6 +109,9 @@ test('a full storage gets a notice with the results as a file, and room saves th
   await press(page, 'They keep their leader');
   await page.getByRole('alert').getByText('has not saved your work').waitFor();
   assert.match(await download(page, 'Save two-leaders.txt'), /#\/result\/1\./);
+
+  await page.locator('#unsaved').getByRole('button', { name: 'Dismiss' }).click();
+  await press(page, 'Not saved');
 
   await press(page, 'Make room');
   await page.getByRole('checkbox', { name: 'An old draft' }).check();
@@ -147,7 +160,11 @@ journey('a reload returns to the answer and the moves, and Start again can be un
   await moves(page, []);
   await toStep(page, 1);
   await toStep(page, 2);
-  await press(page, 'Last attempt');
+  await button(() => page, 'Last attempt').waitFor();
+  await press(page, 'Wait a second');
+  await moves(page, ['Wait a second']);
+  await press(page, 'Start again');
+  await page.getByLabel('Earlier attempts').selectOption({ label: 'Attempt 1' });
   await press(page, 'Wait a second');
   await page.getByText('Done.').waitFor();
   await moves(page, ['Cut off the leader', 'Wait a second']);

@@ -33,8 +33,8 @@ const INTRODUCTIONS_MAX: usize = 100;
 pub struct HandIn {
     /// The name that the student has entered.
     pub name: String,
-    /// The title of the course, if the link covers one. Then the records have no titles and no
-    /// words, and a task that was not tried has no record.
+    /// The title of the course, if the link covers one. Then the records have no words, those
+    /// in our lessons have no titles, and a task that was not tried has no record.
     pub course: Option<String>,
     /// The results in each lesson.
     pub lessons: Vec<Results>,
@@ -62,8 +62,8 @@ struct ShortResults(
     #[serde(default, skip_serializing_if = "String::is_empty")] String,
 );
 
-/// The step, the answer, the solution, `right`, the attempts, the hints, `shown`, the task and the
-/// choice.
+/// The step, the answer, the solution, `right`, the attempts, the hints, `shown`, and in an own
+/// lesson the task's key, title and choices.
 #[derive(Serialize, Deserialize)]
 struct ShortRecord(
     usize,
@@ -73,17 +73,18 @@ struct ShortRecord(
     usize,
     usize,
     bool,
-    #[serde(default, skip_serializing_if = "String::is_empty")] String,
-    #[serde(default, skip_serializing_if = "Option::is_none")] Option<ChoiceId>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    Option<(String, String, Vec<ChoiceId>)>,
 );
 
 impl From<Results> for ShortResults {
     fn from(Results { title, fingerprint, finished, records, id, .. }: Results) -> ShortResults {
         let tried = records.into_iter().filter(|it| it.is_answered() || it.attempts > 0);
         let records = tried.map(|it| {
-            let Record { step, answer, right, attempts, hints, shown, task, choice, .. } = it;
+            let Record { step, answer, right, attempts, hints, shown, .. } = it;
+            let task = (!it.task.is_empty()).then_some((it.task, it.title, it.choices));
             let solution = it.solution.map(|Attempt { actions, until }| (actions, until));
-            ShortRecord(step, answer, solution, right, attempts, hints, shown, task, choice)
+            ShortRecord(step, answer, solution, right, attempts, hints, shown, task)
         });
         ShortResults(title, fingerprint, finished, records.collect(), id)
     }
@@ -92,10 +93,9 @@ impl From<Results> for ShortResults {
 impl From<ShortResults> for Results {
     fn from(ShortResults(title, fingerprint, finished, records, id): ShortResults) -> Results {
         let records = records.into_iter().map(|it| {
-            let ShortRecord(step, answer, solution, right, attempts, hints, shown, task, choice) =
-                it;
+            let ShortRecord(step, answer, solution, right, attempts, hints, shown, task) = it;
             let solution = solution.map(|(actions, until)| Attempt { actions, until });
-            let (title, words) = Default::default();
+            let ((task, title, choices), words) = (task.unwrap_or_default(), Vec::new());
             Record {
                 step,
                 title,
@@ -107,7 +107,7 @@ impl From<ShortResults> for Results {
                 hints,
                 shown,
                 task,
-                choice,
+                choices,
             }
         });
         Results {

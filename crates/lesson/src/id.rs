@@ -26,7 +26,7 @@ pub(crate) fn of_titles(course: &str, lesson: &str) -> String {
 }
 
 /// Returns true for an id that one of those two has made.
-pub(crate) fn is_derived(id: &str) -> bool {
+pub fn is_derived(id: &str) -> bool {
     let name = id.split_once('.').map_or("", |(_, name)| name);
     name.len() == 16 && u64::from_str_radix(name, 16).is_ok()
 }

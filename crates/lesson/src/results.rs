@@ -49,9 +49,9 @@ pub struct Record {
     /// The key of its task, once the results in an own lesson are [identified](Results::identified).
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub task: String,
-    /// The same for the choice that was answered.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub choice: Option<ChoiceId>,
+    /// The same for the choices among which it has answered.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub choices: Vec<ChoiceId>,
 }
 
 impl Record {
@@ -79,11 +79,15 @@ impl Record {
     fn moved_to(&self, step: &Step, task: &TaskId) -> Option<Record> {
         let mut moved = Record { step: task.step, title: step.title.clone(), ..self.clone() };
         match (&step.task, self.answer) {
-            (Task::Predict(Prediction { answers: Answers::Choices(all), .. }), Some(_)) => {
-                let place = match self.choice {
-                    Some(choice) => task.find(choice)?,
-                    None => all.iter().position(|choice| self.words.contains(&choice.text))?,
+            (Task::Predict(Prediction { answers: Answers::Choices(all), .. }), Some(answer)) => {
+                let place = match self.choices.is_empty() {
+                    false => *task.places_of(&self.choices)?.get(answer)?,
+                    true => all.iter().position(|choice| self.words.contains(&choice.text))?,
                 };
+                // The answer is an index among these.
+                if !self.choices.is_empty() {
+                    moved.choices.clone_from(&task.choices);
+                }
                 (moved.answer, moved.words) = (Some(place), vec![all[place].text.clone()]);
             }
             // With another seed, the same index is another answer.
@@ -137,7 +141,7 @@ impl Results {
         for record in &mut self.records {
             if let Some(task) = version.task_in(record.step) {
                 record.task.clone_from(&task.key);
-                record.choice = record.answer.and_then(|it| task.choices.get(it).copied());
+                record.choices = record.answer.map(|_| task.choices.clone()).unwrap_or_default();
             }
         }
         if lesson.has_id {
@@ -163,8 +167,20 @@ impl Results {
         let is_known = |version: &Version| {
             !version.tasks.is_empty() && version.fingerprint == self.fingerprint
         };
-        [&present].into_iter().chain(&lesson.shared).any(is_known)
-            || self.records.iter().any(|record| present.task(&record.task).is_some())
+        [&present].into_iter().chain(&lesson.shared).any(is_known) || self.has_tasks_of(lesson)
+    }
+
+    /// Returns true if they share a task with a lesson. Under another title, one of the two must also
+    /// have all tasks of the other, or their headings, because different lessons may repeat a task.
+    pub(super) fn has_tasks_of(&self, lesson: &Lesson) -> bool {
+        let (records, tasks) = (&self.records, lesson.version().tasks);
+        let is_like = |record: &Record, task: &TaskId| {
+            record.task == task.key || record.title == lesson.steps[task.step].title
+        };
+        records.iter().any(|record| tasks.iter().any(|task| record.task == task.key))
+            && (self.title == lesson.title
+                || records.iter().all(|record| tasks.iter().any(|task| is_like(record, task)))
+                || tasks.iter().all(|task| records.iter().any(|record| is_like(record, task))))
     }
 
     /// Returns these results for another version of their lesson: see [`Results::carry`].

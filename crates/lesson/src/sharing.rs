@@ -5,7 +5,8 @@
 
 use super::course::outline::{Item, Kind, Outline};
 use super::course::{self, is_course};
-use super::read::{prose_without_comments, with_identity, without_private_parts};
+use super::read::{is_comment, prose_without_comments, with_identity, without_private_parts};
+use super::results::Results;
 use super::version::Version;
 use super::{FullLesson, id, own};
 use interleave_scenario::diagnostic::quote;
@@ -51,8 +52,8 @@ impl StudentCopy {
         let list = |titles: &[String]| Vec::from_iter(titles.iter().map(|it| format!("“{it}”")));
         let changed = (!self.changed.is_empty()).then(|| {
             format!(
-                "These tasks are new or have changed, so students who had the last version must \
-                 answer them again: {}. Their other results stay.",
+                "These tasks are new or have changed: {}. If students have the earlier version, \
+                 they must answer these again, and keep their other results.",
                 list(&self.changed).join(", ")
             )
         });
@@ -71,13 +72,13 @@ impl StudentCopy {
 /// Returns an author's text in which each own lesson has an id, and names the versions that were
 /// shared before.
 ///
-/// A lesson continues one of the `earlier` texts if it has that lesson's title or one of its tasks.
-/// Otherwise it is new, and gets its id from the `seed`.
+/// A lesson continues one of the `earlier` texts if it has that lesson's title or its tasks. The
+/// author has edited the last of those texts, so there one task is enough. Any other lesson is new,
+/// and gets its id from the `seed`.
 pub fn identified(text: &str, earlier: &[String], seed: u64) -> String {
     let mut parts = Parts::of(text);
     let mut lessons = parts.lessons();
-    let read = |text: &String| Parts::of(text).lessons().into_iter().map(|it| it.1).collect();
-    let before: Vec<Vec<FullLesson>> = earlier.iter().map(read).collect();
+    let before = Vec::from_iter(earlier.iter().map(|text| lessons_in(text)));
     let mut taken = Vec::from_iter(before.iter().flatten().map(|lesson| lesson.id.clone()));
     let predecessors = predecessors(&lessons, &before);
 
@@ -114,6 +115,20 @@ pub fn recorded(file: &str) -> String {
     parts.write()
 }
 
+/// Returns a lesson's file without its id and its earlier versions.
+pub fn without_identity(file: &str) -> String {
+    with_identity(file, None, &[])
+}
+
+/// The ids of the own lessons in a text.
+pub fn ids_in(text: &str) -> Vec<String> {
+    lessons_in(text).into_iter().map(|full| full.lesson.id).collect()
+}
+
+fn lessons_in(text: &str) -> Vec<FullLesson> {
+    Parts::of(text).lessons().into_iter().map(|(_, lesson)| lesson).collect()
+}
+
 /// Makes a version the last of a list.
 fn add(versions: &mut Vec<Version>, version: Version) {
     versions.retain(|known| known.fingerprint != version.fingerprint);
@@ -137,10 +152,16 @@ fn predecessors<'a>(
         }
     };
     const BOTH: Sign = |new, old| TITLE(new, old) && CONTENT(new, old);
+    const WHOLE: Sign = |new, old| match old.tasks().next() {
+        Some(_) => Results::new(old).identified(old).has_tasks_of(new),
+        None => CONTENT(new, old),
+    };
+    let signs = earlier.iter().zip(1..).flat_map(|(text, number)| {
+        [BOTH, TITLE, if number == earlier.len() { CONTENT } else { WHOLE }].map(|it| (text, it))
+    });
 
     let mut found: Vec<Option<&FullLesson>> = vec![None; lessons.len()];
-    for (text, sign) in earlier.iter().flat_map(|text| [BOTH, TITLE, CONTENT].map(|it| (text, it)))
-    {
+    for (text, sign) in signs {
         for (place, (_, new)) in lessons.iter().enumerate() {
             let is_free = |old: &FullLesson| found.iter().flatten().all(|it| it.id != old.id);
             let may_be = |old: &FullLesson| !new.has_id || !old.has_id || new.id == old.id;
@@ -184,7 +205,7 @@ impl Parts<'_> {
     /// Removes the comments outside the lessons.
     fn remove_comments(&mut self) {
         let Outline { head, items } = &mut self.outline;
-        head.retain(|(_, line)| !line.trim_start().starts_with(['#', '<']));
+        head.retain(|(_, line)| !is_comment(line));
         for item in items.iter_mut() {
             match item.kind {
                 Kind::Text => item.text = prose_without_comments(&item.text),

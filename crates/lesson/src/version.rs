@@ -62,7 +62,7 @@ impl Lesson {
     pub fn changed_since(&self, earlier: &Version) -> Vec<usize> {
         let is_kept = |task: &TaskId| {
             let old = earlier.task(&task.key);
-            old.is_some_and(|old| old.choices.iter().all(|it| task.find(*it).is_some()))
+            old.is_some_and(|old| task.places_of(&old.choices).is_some())
         };
         self.version().tasks.iter().filter(|task| !is_kept(task)).map(|task| task.step).collect()
     }
@@ -81,14 +81,18 @@ impl Version {
 }
 
 impl TaskId {
-    /// Returns the index of the choice that has the condition of an earlier one. `None` if the earlier
-    /// label now has another condition, because then the right answer has changed.
-    pub fn find(&self, earlier: ChoiceId) -> Option<usize> {
-        let place =
-            |is_it: &dyn Fn(ChoiceId) -> bool| self.choices.iter().position(|it| is_it(*it));
-        let is_reassigned = place(&|it| it.label() == earlier.label()).is_some();
-        place(&|it| it == earlier)
-            .or_else(|| place(&|it| it.condition() == earlier.condition() && !is_reassigned))
+    /// Returns the index that each choice of an earlier version has now. `None` if the right answer may
+    /// have changed: a label has got another condition, or reworded choices have changed their order.
+    pub fn places_of(&self, earlier: &[ChoiceId]) -> Option<Vec<usize>> {
+        let mut reworded = self.choices.iter().enumerate().filter(|(_, it)| !earlier.contains(it));
+        let place = |old: &ChoiceId| {
+            self.choices.iter().position(|it| it == old).or_else(|| {
+                let (place, new) = reworded.next()?;
+                let is_reassigned = earlier.iter().any(|it| it.label() == new.label());
+                (new.condition() == old.condition() && !is_reassigned).then_some(place)
+            })
+        };
+        earlier.iter().map(place).collect()
     }
 }
 

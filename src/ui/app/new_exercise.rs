@@ -10,7 +10,7 @@ use crate::ui::state::store::{Command, Store};
 pub fn question(store: &Store, protocol: &str) -> Html {
     html! {
         <>
-            <p>{"This run cannot become an exercise, so a new exercise would replace it."}</p>
+            <p>{"An exercise begins with a situation that you enter. It takes the place of this run and your actions in it."}</p>
             <div class="actions">
                 if let Some(text) = starter(protocol) {
                     <SmallButton primary={true} onclick={store.on(Command::OpenExercise(text))}>

@@ -38,8 +38,12 @@ pub fn Files(props: &FilesProps) -> Html {
     };
     let ondraft = {
         let (others, onopen, refresh) = (others.clone(), onopen.clone(), refresh.clone());
+        let draft = draft.clone();
         move |event: Event| match &*take_choice(&event) {
-            DELETE => storage::make_room(drafts, refresh.clone()),
+            DELETE => {
+                let draft = draft.clone();
+                storage::make_room(move |_| others_than(&draft), refresh.clone());
+            }
             choice => {
                 let chosen = choice.parse().ok().and_then(|place: usize| others.get(place));
                 chosen.into_iter().for_each(|draft| onopen.emit(draft.clone()));

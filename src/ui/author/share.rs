@@ -48,6 +48,7 @@ struct Texts {
     /// The author's file.
     file: String,
     copy: StudentCopy,
+    former_title: Option<String>,
 }
 
 impl Texts {
@@ -55,10 +56,11 @@ impl Texts {
     fn of(draft: &Document, is_ours: bool) -> Texts {
         if is_ours {
             let copy = StudentCopy { text: draft.text.clone(), ..StudentCopy::default() };
-            return Texts { file: draft.text.clone(), copy };
+            return Texts { file: draft.text.clone(), copy, former_title: None };
         }
         let file = draft.identified();
-        Texts { copy: StudentCopy::of(&file), file: sharing::recorded(&file) }
+        let former_title = draft.former_title();
+        Texts { copy: StudentCopy::of(&file), file: sharing::recorded(&file), former_title }
     }
 }
 
@@ -71,7 +73,7 @@ pub fn Share(props: &ShareProps) -> Html {
     let is_current = *review.text == *draft.text;
     let is_ready = is_current && review.errors() == 0;
     // Sharing changes the draft but not its text, so the warnings stay.
-    let texts = use_memo((is_ready, draft.text.clone()), |_| {
+    let texts = use_memo((is_ready, draft.text.clone(), draft.begun), |_| {
         is_ready.then(|| Texts::of(draft, id.is_some()))
     });
     let is_own = is_ready && id.is_none();
@@ -81,6 +83,7 @@ pub fn Share(props: &ShareProps) -> Html {
             onoffer.emit(Document::offered);
         }
     });
+    let onseparate = onshare.reform(|_| Document::separated as fn(&_) -> _);
     let onshare = match is_own {
         true => onshare.reform(|()| Document::shared as fn(&_) -> _),
         false => Callback::noop(),
@@ -90,7 +93,7 @@ pub fn Share(props: &ShareProps) -> Html {
         let (name, texts, draft) = (file_name(title, "md"), texts.clone(), draft.clone());
         onshare.reform(move |_| match &*texts {
             Some(texts) => browser::save(&name, &texts.file),
-            None => browser::save(&name, &draft.file().text),
+            None => browser::save(&name, &draft.identified()),
         })
     };
     let save = |extension: &str, format: Format| {
@@ -113,7 +116,13 @@ pub fn Share(props: &ShareProps) -> Html {
     };
     html! {
         <section class="write-share" aria-label="Share">
-            if let Some(Texts { copy, .. }) = &*texts {
+            if let Some(Texts { copy, former_title, .. }) = &*texts {
+                if let Some(former) = former_title {
+                    <p class="share-former">
+                        {format!("This corrects “{former}”, so students keep their results. ")}
+                        <button type="button" class="link" onclick={onseparate}>{"Make it a separate lesson"}</button>
+                    </p>
+                }
                 for warning in copy.warnings() {
                     <p class="share-warning" role="note">{warning}</p>
                 }

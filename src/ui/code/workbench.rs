@@ -52,7 +52,7 @@ impl Workbench {
         let draft = storage::read(|keeper| match &mode {
             Mode::Read => None,
             Mode::Free(_) => keeper.documents(&kind).into_iter().find(|it| it.place == place),
-            Mode::Task(it) => keeper.document_at(&kind, &it.lesson, it.step),
+            Mode::Task(it) => keeper.documents_at(&kind, &it.lesson, it.step).into_iter().next(),
         });
         let code = match (&draft, &mode) {
             (Some(draft), _) => draft.text.as_str().into(),

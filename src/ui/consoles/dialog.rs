@@ -7,32 +7,67 @@ use yew::prelude::*;
 
 use super::editor::use_editor;
 use crate::ui::components::modal::Modal;
-use crate::ui::components::unsent::use_unsent;
-use crate::ui::hooks::browser;
+use crate::ui::components::unsent::{UnsentHandle, use_unsent};
+use crate::ui::hooks::sandbox::{self, Question};
+use crate::ui::hooks::{browser, storage};
 use crate::ui::state::store::Command;
 
 /// The name of the field among the unsent texts.
 const FIELD: &str = "sql";
 
+/// The text that the user types in place of the running one. The tab keeps it, and so does the browser's
+/// storage, unless the page is in a frame.
+#[derive(Clone)]
+struct Typing {
+    unsent: UnsentHandle,
+    running: String,
+}
+
+impl Typing {
+    fn text(&self) -> Option<String> {
+        let stored =
+            || storage::read(|it| it.typed_sql(&self.running)).filter(|_| !browser::is_framed());
+        self.unsent.get(FIELD).or_else(stored).filter(|text| *text != self.running)
+    }
+
+    fn keep(&self, text: Option<&str>) {
+        let (text, before) = (text.filter(|text| *text != self.running), self.text());
+        if !browser::is_framed() {
+            storage::write(|keeper| keeper.save_sql(&self.running, text, before.as_deref()));
+        }
+        match text {
+            Some(text) => self.unsent.set(FIELD, text),
+            None => self.unsent.clear(FIELD),
+        }
+    }
+}
+
 #[component]
 pub fn SqlDialog() -> Html {
     let (editor, field, refusal) = (use_editor(), use_node_ref(), use_state(|| None::<Refusal>));
     let (unsent, typed, refuse) = (use_unsent(), field.clone(), refusal.setter());
-    let (running, edited) = (editor.script.to_string(), unsent.get(FIELD));
-    let is_edited = edited.as_ref().is_some_and(|text| *text != running);
+    let typing = Typing { unsent, running: editor.script.to_string() };
+    let (shown, running) = (typing.text(), typing.running.clone());
+    let is_edited = shown.is_some();
     let oninput = {
-        let (unsent, running) = (unsent.clone(), running.clone());
-        move |event: InputEvent| match browser::event_value(&event) {
-            text if text == running => unsent.clear(FIELD),
-            text => unsent.set(FIELD, &text),
-        }
+        let typing = typing.clone();
+        move |event: InputEvent| typing.keep(Some(&browser::event_value(&event)))
     };
     let on_discard = {
-        let (unsent, refuse) = (unsent.clone(), refuse.clone());
+        let (typing, refuse) = (typing.clone(), refuse.clone());
         move |_| {
-            unsent.clear(FIELD);
-            refuse.set(None);
-            browser::focus("sql-text");
+            let (typing, refuse) = (typing.clone(), refuse.clone());
+            let question = Question {
+                title: "Discard your changes?",
+                text: "The dialog then shows the statements that are running.",
+                yes: "Discard",
+                no: "Cancel",
+            };
+            sandbox::confirm(&question, move || {
+                typing.keep(None);
+                refuse.set(None);
+                browser::focus("sql-text");
+            });
         }
     };
     let read = {
@@ -53,7 +88,7 @@ pub fn SqlDialog() -> Html {
     };
     let on_run = move |_| {
         let Some(pasted) = read() else { return };
-        unsent.clear(FIELD);
+        typing.keep(None);
         editor.store.send(Command::Dialog(None));
         editor.replace(&pasted.script, "New SQL");
         if let Some(number) = pasted.script.first_deadlock() {
@@ -71,7 +106,7 @@ pub fn SqlDialog() -> Html {
             </p>
             <textarea class="sql-text" id="sql-text" ref={field} aria-label="SQL" wrap="off"
                 autocapitalize="off" autocomplete="off" spellcheck="false"
-                value={edited.unwrap_or(running)} {oninput} />
+                value={shown.unwrap_or(running)} {oninput} />
             if let Some(refusal) = &*refusal {
                 <p class="sql-refusal" role="alert">{refusal.to_string()}</p>
             }

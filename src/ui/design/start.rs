@@ -29,24 +29,30 @@ pub fn Start() -> Html {
         "Only the users. Add balancers, services, caches, databases and queues, and connect them.";
     let starters = library::all().iter().filter(|entry| entry.id.starts_with(STARTERS));
     let starters = starters.filter_map(library::LibraryEntry::summary);
-    let mut own = own_designs().into_iter();
+    let (own, update) = (own_designs(), use_force_update());
+    let has_own = !own.is_empty();
+    let delete = move |_| {
+        let update = update.clone();
+        storage::make_room(|_| own_designs(), Callback::from(move |()| update.force_update()));
+    };
     html! {
         <>
             <style>{include_str!("start.css")}</style>
             <ul class="design-starts">
                 {choice("Empty design".into(), about.into(), Command::OpenText(EMPTY.into()))}
-                for design in own.by_ref().take(1) {
-                    {choice("Your last design".into(), "As you left it in this browser.".into(),
+                for design in own {
+                    {choice(design.title.clone(), format!("Your design, {}.", storage::age(&design)),
                         Command::OpenText(design.text))}
                 }
                 for it in starters {
                     {choice(it.title, it.about, Command::OpenLibrary(it.id.into()))}
                 }
-                for design in own {
-                    {choice(design.title.clone(), format!("Your design, {}.", storage::age(&design)),
-                        Command::OpenText(design.text))}
-                }
             </ul>
+            if has_own {
+                <div class="actions">
+                    <button type="button" class="link" onclick={delete}>{"Delete designs…"}</button>
+                </div>
+            }
         </>
     }
 }

@@ -111,25 +111,38 @@ fn open_tab(window: &Window, address: &str) -> Option<()> {
     Some(())
 }
 
-/// Asks a question, and calls `act` if the reader presses the button with the label `yes`.
-pub fn confirm(question: &str, yes: &str, act: impl FnOnce() + 'static) {
-    const BUTTON: &str = "<button type=\"button\" class=\"small\"></button>";
+/// What [`confirm`] asks, with the labels of its two buttons.
+pub struct Question<'a> {
+    pub title: &'a str,
+    pub text: &'a str,
+    pub yes: &'a str,
+    pub no: &'a str,
+}
 
-    if let Some((dialog, button)) = ask(question, BUTTON) {
-        button.set_text_content(Some(yes));
-        EventListener::once(&button, "click", move |_| {
-            dialog.close();
-            act();
-        })
-        .forget();
-    }
+/// Asks a question, and calls `act` if the reader agrees.
+pub fn confirm(question: &Question, act: impl FnOnce() + 'static) -> Option<()> {
+    const BODY: &str = "<p class=\"consequence\"></p><div class=\"actions\">\
+        <button type=\"button\" class=\"small primary\"></button>\
+        <button type=\"button\" class=\"small\"></button></div>";
+
+    let (dialog, text) = ask("h2", question.title, BODY)?;
+    text.set_text_content(Some(question.text));
+    let button = |selector: &str, label: &str| {
+        let (button, dialog) = (dialog.query_selector(selector).ok()??, dialog.clone());
+        button.set_text_content(Some(label));
+        EventListener::once(&button, "click", move |_| dialog.close()).forget();
+        Some(button)
+    };
+    button(".primary + button", question.no)?;
+    EventListener::once(&button(".primary", question.yes)?.into(), "click", |_| act()).forget();
+    Some(())
 }
 
 /// Shows a text, selected, so that the reader can copy it.
 fn offer(why: &str, text: &str) {
     const FIELD: &str = "<textarea readonly rows=\"4\" aria-label=\"The text to copy\"></textarea>";
 
-    let field = ask(why, FIELD).and_then(|(_, it)| it.dyn_into::<HtmlTextAreaElement>().ok());
+    let field = ask("p", why, FIELD).and_then(|(_, it)| it.dyn_into::<HtmlTextAreaElement>().ok());
     if let Some(field) = field {
         field.set_value(text);
         let _ = field.focus();
@@ -137,19 +150,20 @@ fn offer(why: &str, text: &str) {
     }
 }
 
-/// Opens a dialog above all others, with a message and one control, which is given as HTML.
-fn ask(message: &str, control: &str) -> Option<(HtmlDialogElement, Element)> {
+/// Opens a dialog above all others, with a message in an element of some `tag`, and a body of HTML.
+/// Also returns the first element of that body.
+fn ask(tag: &str, message: &str, body: &str) -> Option<(HtmlDialogElement, Element)> {
     let document = web_sys::window()?.document()?;
     let dialog: HtmlDialogElement = document.create_element("dialog").ok()?.dyn_into().ok()?;
     dialog.set_class_name("modal");
     dialog.set_attribute("aria-labelledby", "sandbox-message").ok()?;
     dialog.set_inner_html(&format!(
-        "<header><p id=\"sandbox-message\"></p>\
+        "<header><{tag} id=\"sandbox-message\"></{tag}>\
          <button type=\"button\" class=\"tool\" aria-label=\"Close\">×</button></header>\
-         <div class=\"body\">{control}</div>"
+         <div class=\"body\">{body}</div>"
     ));
     let part = |selector| dialog.query_selector(selector).ok().flatten();
-    part("p")?.set_text_content(Some(message));
+    part("#sandbox-message")?.set_text_content(Some(message));
 
     let (closed, removed) = (dialog.clone(), dialog.clone());
     EventListener::once(&part(".tool")?.into(), "click", move |_| closed.close()).forget();

@@ -11,8 +11,9 @@ use crate::lesson::language::Language;
 use crate::lesson::language::words::{self, Word};
 use crate::lesson::{FullLesson, id};
 use crate::ui::components::files::file_name;
+use crate::ui::hooks::sandbox::{self, Question};
 use crate::ui::hooks::scroll::{self, Edge};
-use crate::ui::hooks::{browser, sandbox, storage};
+use crate::ui::hooks::{browser, storage};
 
 /// Properties of [`HandIn`].
 #[derive(Properties, PartialEq)]
@@ -60,8 +61,14 @@ pub fn HandIn(props: &HandInProps) -> Html {
         let (language, onclear) = (language.clone(), onclear.clone());
         let (lessons, is_course) = (props.lessons.clone(), props.is_course);
         move |_| {
-            let (question, onclear) = (question(&language, &lessons, is_course), onclear.clone());
-            sandbox::confirm(&question, language.say(words::DELETE), move || onclear.emit(()));
+            let question = Question {
+                title: language.say(words::DELETE_QUESTION),
+                text: &consequence(&language, &lessons, is_course),
+                yes: language.say(words::DELETE),
+                no: language.say(words::CANCEL),
+            };
+            let onclear = onclear.clone();
+            sandbox::confirm(&question, move || onclear.emit(()));
         }
     };
     let ontoggle = |event: Event| {
@@ -86,8 +93,8 @@ pub fn HandIn(props: &HandInProps) -> Html {
     }
 }
 
-/// Asks before the reader's work is deleted, and names the lessons that have some.
-fn question(language: &Language, lessons: &[Rc<FullLesson>], is_course: bool) -> String {
+/// Says what a deletion removes, and names the lessons that have some work.
+fn consequence(language: &Language, lessons: &[Rc<FullLesson>], is_course: bool) -> String {
     let has_work = |lesson: &&Rc<FullLesson>| !is_course || storage::read(|it| it.is_begun(lesson));
     let (mut all, mut of_site) = (Vec::new(), Vec::new());
     for lesson in lessons.iter().filter(has_work) {
@@ -96,7 +103,7 @@ fn question(language: &Language, lessons: &[Rc<FullLesson>], is_course: bool) ->
         all.extend([&lesson.title].into_iter().chain(&others).map(quoted));
         of_site.extend((is_course && !id::is_own(&lesson.id)).then(|| quoted(&lesson.title)));
     }
-    let mut sentences = vec![language.say(words::DELETE_QUESTION).to_string()];
+    let mut sentences = Vec::new();
     for (word, titles) in [(words::DELETE_LESSONS, all), (words::DELETE_ON_SITE, of_site)] {
         sentences.extend((!titles.is_empty()).then(|| language.fill(word, &[&titles.join(", ")])));
     }

@@ -341,16 +341,35 @@ fn buttons<'a>(visit: &Rc<Visit>, suggestions: impl IntoIterator<Item = &'a Sugg
     html! { <div class="acts">{for buttons}</div> }
 }
 
-/// The button that begins another attempt. Until the next move, it brings the last one back.
+/// The button that begins another attempt. Before the first move, it brings an earlier one back.
 fn restart(visit: &Rc<Visit>, is_advised: bool) -> Html {
-    let (word, act): (_, fn(&Visit)) = match visit.offers_attempt() {
-        true => (words::LAST_ATTEMPT, Visit::resume_attempt),
-        false => (words::START_AGAIN, Visit::restart),
+    let (word, act): (_, fn(&Visit)) = match visit.offered_attempts() {
+        0 => (words::START_AGAIN, Visit::restart),
+        1 => (words::LAST_ATTEMPT, |visit| visit.resume_attempt(0)),
+        count => return earlier_attempts(visit, count),
     };
     let text = say(&visit.progress().full_lesson().language, word);
     html! {
         <button type="button" class={classes!("small", is_advised.then_some("primary"))}
             onclick={visit.on_press(true, act)}>{text}</button>
+    }
+}
+
+fn earlier_attempts(visit: &Rc<Visit>, count: usize) -> Html {
+    let (language, chooser) = (visit.progress().full_lesson().language.clone(), visit.clone());
+    let onchange = move |event: Event| {
+        browser::event_value(&event).parse().into_iter().for_each(|it| chooser.resume_attempt(it));
+    };
+    let label = language.say(words::EARLIER_ATTEMPTS).to_string();
+    html! {
+        <select class="small" aria-label={label.clone()} {onchange}>
+            <option selected=true value="">{label}</option>
+            for index in 0..count {
+                <option value={index.to_string()}>
+                    {language.fill(words::ATTEMPT, &[&(count - index).to_string()])}
+                </option>
+            }
+        </select>
     }
 }
 

@@ -30,7 +30,7 @@ const WORDING: [(&str, &str); 13] = [
     ("keep their leader", "keep the leader"),
     (
         CHOICES,
-        "choice: They elect | all.current_term > 1\nchoice: They wait | all.current_term = 1\n",
+        "choice: They start an election | all.current_term > 1\nchoice: They wait | all.current_term = 1\n",
     ),
     ("Get two leaders", "Make two leaders"),
     ("try: Wait a second |", "try: wait a second |"),
@@ -40,7 +40,7 @@ const WORDING: [(&str, &str); 13] = [
 ];
 
 /// Edits that change a task, each with the steps that open again.
-const SUBSTANCE: [(&str, &str, &[usize]); 6] = [
+const SUBSTANCE: [(&str, &str, &[usize]); 9] = [
     ("seed 1", "seed 2", &[0, 1]),
     ("done when: count leader = 2", "done when: count leader > 1", &[1]),
     ("hint: The old", "without: pause\nhint: The old", &[1]),
@@ -50,6 +50,22 @@ const SUBSTANCE: [(&str, &str, &[usize]); 6] = [
         CHOICES,
         "choice: They keep their leader | all.current_term > 1\n\
          choice: They start an election | all.current_term = 1\n",
+        &[0],
+    ),
+    // The same, and one or both labels are corrected too.
+    (
+        CHOICES,
+        "choice: They keep it | all.current_term > 1\nchoice: They start an election | all.current_term = 1\n",
+        &[0],
+    ),
+    (
+        CHOICES,
+        "choice: They start an election | all.current_term = 1\nchoice: They keep it | all.current_term > 1\n",
+        &[0],
+    ),
+    (
+        CHOICES,
+        "choice: They keep it | all.current_term > 1\nchoice: They elect | all.current_term = 1\n",
         &[0],
     ),
 ];
@@ -258,6 +274,67 @@ fn new_lessons_and_rewritten_files_are_not_taken_for_corrections() {
     }
     let (score, remark) = grade(&[lesson(&rewritten.text)], &[link(&first, "")]).remove(0);
     assert!(score.is_none() && remark.contains("another lesson"), "{remark}");
+}
+
+#[test]
+fn two_lessons_that_repeat_one_task_stay_apart() {
+    let other = [WORDING[2], ("## A second one", "## Later"), ("wait 1s", "wait 2s")];
+    let other = other.iter().fold(LESSON.to_string(), |text, (old, new)| edited(&text, old, new));
+    let mut draft = Document::opened(LESSON, 1);
+    let first = share(&mut draft).1.text;
+    let second = share(&mut Document::opened(&other, 2).after(&draft, &[])).1;
+    assert_eq!(second.warnings(), [""; 0]);
+
+    for (first, second) in [(LESSON, &other), (&first, &second.text)] {
+        let (browser, first, second) = (Browser::default(), lesson(first), lesson(second));
+        browser.solve(&first);
+        let (results, reopened) = browser.visit(&second);
+        assert_eq!((results.answered(), reopened), (0, vec![]));
+        browser.tab().delete_work(&second);
+        assert_eq!(browser.visit(&first).0.score(), 2);
+        let (score, remark) = grade(&[second], &[link(&first, "")]).remove(0);
+        assert!(score.is_none() && remark.contains("another lesson"), "{remark}");
+    }
+}
+
+#[test]
+fn a_file_does_not_take_the_id_of_a_lesson_that_was_begun_in_the_editor() {
+    let first = lesson(&share(&mut Document::copied(LESSON, 1)).1.text);
+    let mut twin = Document::copied(&edited(LESSON, "Two leaders", "Twin"), 2);
+    share(&mut twin);
+    let mut corrected =
+        Document::opened(&edited(LESSON, "Two leaders", "Split brain"), 3).after(&twin, &[]);
+
+    let browser = Browser::default();
+    browser.solve(&first);
+    assert_eq!(browser.visit(&lesson(&share(&mut corrected).1.text)).0.score(), 2);
+}
+
+#[test]
+fn a_renamed_lesson_can_become_a_separate_one() {
+    let (file, first) = share(&mut Document::copied(LESSON, 1));
+    let renamed = Document::opened(&file, 2).edited(&edited(&file, "Two leaders", "Next week"));
+    assert_eq!(renamed.former_title().as_deref(), Some("Two leaders"));
+    let mut separate = renamed.separated();
+    assert_eq!(separate.former_title(), None);
+
+    let browser = Browser::default();
+    browser.solve(&lesson(&first.text));
+    assert_eq!(browser.visit(&lesson(&share(&mut separate).1.text)).0.answered(), 0);
+}
+
+#[test]
+fn a_course_names_a_changed_task_and_keeps_the_comments_of_its_head_back() {
+    let head = "---\n# Not for students\ncourse: Term\n<!-- Nor this -->\n---";
+    let text = format!("{head}\n\n````lesson\n{LESSON}````\n");
+    let copy = StudentCopy::of(&text).text;
+    assert!(copy.starts_with("---\ncourse: Term\n---\n"), "{copy}");
+
+    let first = course(&copy);
+    let handed_in = hand_in::of_course(&first, "", &[perfect(&first.lessons[0], "")]);
+    let changed = course(&edited(&text, "wait 1s", "wait 2s"));
+    let (score, remark) = grade(&changed.lessons, &[handed_in.expect("a link")]).remove(0);
+    assert!(score == Some(1) && remark.starts_with("“A second one” has changed"), "{remark}");
 }
 
 /// Files and results store these, so they must never change.

@@ -84,7 +84,7 @@ fn deleting_results_removes_all_work_in_any_version_and_nothing_else() {
         let (tried, failure) = ("| // mine".to_string(), String::new());
         tab.save_origin("own_echo", &Origin { tried, failure, lesson: Some(version.id.clone()) });
     }
-    assert!(tab.document_at(&code, &versions[1], 0).is_some());
+    assert_eq!(tab.documents_at(&code, &versions[1], 0).len(), 2);
     tab.delete_work(&versions[1]);
     assert_eq!(browser.dump(), before);
 }

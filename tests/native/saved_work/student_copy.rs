@@ -30,7 +30,7 @@ fn a_link_has_neither_the_solution_nor_the_comment() {
     assert!(!text.contains("lecturer") && !text.contains("echo_ok"), "{text}");
     assert_eq!(shown(&lesson(&text)), shown(&lesson(WITH_CODE)));
 
-    let file = Document::opened(WITH_CODE, 1).shared().file().text;
+    let file = Document::opened(WITH_CODE, 1).shared().identified();
     assert!(file.contains("the lecturer's solution") && file.contains("a private note"));
 }
 

@@ -89,8 +89,9 @@ impl Section {
 pub fn is_course(text: &str) -> bool {
     let lines = text.trim_start_matches('\u{feff}').split(['\n', '\r']).map(str::trim);
     let mut lines = lines.filter(|line| !line.is_empty()).peekable();
-    lines.next_if(|line| read::is_rule(line));
-    let head = || lines.clone().take_while(|line| line.contains(':'));
+    let is_opened = lines.next_if(|line| read::is_rule(line)).is_some();
+    let head =
+        || lines.clone().take_while(|it| it.contains(':') || (is_opened && read::is_comment(it)));
     let has = |key| head().any(|line| value_of(line, key).is_some());
     let lists = |line: &str| {
         value_of(without_bullet(line), "lesson").is_some_and(|id| !id.contains(' '))

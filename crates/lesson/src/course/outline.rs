@@ -4,7 +4,9 @@
 use std::ops::Range;
 
 use crate::problem::Problem;
-use crate::read::{BlockKind, Fence, is_lesson, is_rule, normalized, scalar, split_info};
+use crate::read::{
+    BlockKind, Fence, is_comment, is_lesson, is_rule, normalized, scalar, split_info,
+};
 use interleave_scenario::diagnostic::{nearest, quote};
 
 /// The key of the front matter that holds the title, and makes a text a course.
@@ -146,7 +148,7 @@ impl Outline {
         let rest = &lines[usize::from(is_opened)..];
         let is_entry = |(_, line): &&(usize, &str)| {
             let is_free = line.contains(':') || (is_opened && line.trim().is_empty());
-            is_free && item_of_one_line(line).is_none()
+            (is_free && item_of_one_line(line).is_none()) || (is_opened && is_comment(line))
         };
         let head = rest.iter().take_while(is_entry);
         // A lesson calls its title so.

@@ -171,3 +171,9 @@ fn meant<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
 pub fn is_gap(letter: char) -> bool {
     letter.is_whitespace() || is_zero_width(letter) || is_hidden(letter)
 }
+
+/// Returns true for a line that begins a comment among entries. Two `#` begin a heading.
+pub fn is_comment(line: &str) -> bool {
+    let line = line.trim_start_matches(is_gap);
+    line.starts_with("<!--") || (line.starts_with('#') && !line.starts_with("##"))
+}

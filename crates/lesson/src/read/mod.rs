@@ -27,8 +27,8 @@ mod steps;
 mod text;
 mod tidy;
 
-pub(crate) use self::entries::entries;
 use self::entries::{Entry, hint};
+pub(crate) use self::entries::{entries, is_comment};
 pub(crate) use self::fence::{Fence, Kind as BlockKind, split_info};
 use self::front::{Front, list};
 #[doc(hidden)]

@@ -25,12 +25,20 @@ impl Lab {
             Ok(opened) => opened,
             Err(broken) => return self.offer_repair(broken),
         };
+        // Without a header, only the notice leads back. So it skips the runs that were only looked at.
+        let (has_header, has_work) = (self.shell.has_header(), self.has_work());
+        let is_offered = self.shell.notice.as_ref().is_some_and(|it| it.offer == Some(Offer::Undo));
+        let is_passing = !has_header && !has_work && is_offered;
         self.shell.notice = opened.source.notice().map(|text| Notice::new(text, false));
-        if self.has_work() && !self.shell.has_header() {
+        if is_passing || (has_work && !has_header) {
             self.shell.notice.get_or_insert_with(replaced_notice);
         }
         let change = Change::Opening(std::mem::take(&mut self.shell.unsent));
-        self.show(change, &format!("open {}", opened.source.title), opened)
+        let announcement = self.show(change, &format!("open {}", opened.source.title), opened);
+        if is_passing {
+            self.undo.skip_last();
+        }
+        announcement
     }
 
     /// Opens a new exercise after its last move, with its form.

@@ -95,6 +95,11 @@ impl Undo {
         }
     }
 
+    /// Makes undo pass over the run before the last change.
+    pub(super) fn skip_last(&mut self) {
+        self.done.pop();
+    }
+
     /// The same for typing in the script editor, which may continue.
     pub fn remember_typing(&mut self, run: Checkpoint) {
         self.undone.clear();
@@ -455,6 +460,19 @@ mod tests {
                 assert_eq!(offer(&lab), wanted, "{query} {command:?}");
             }
         }
+    }
+
+    #[test]
+    fn that_offer_leads_back_past_runs_that_were_only_looked_at() {
+        let mut lab = Lab::of(SILENT, "embed=1");
+        lab.take("crash n2");
+        let work = lab.player.text();
+        for nodes in ["nodes=4", "nodes=5", "nodes=6"] {
+            lab.send(Command::OpenText(SILENT.replace("nodes=3", nodes)));
+            assert_eq!(offer(&lab), Some(Offer::Undo));
+        }
+        lab.send(Command::Undo);
+        assert_eq!(lab.player.text(), work);
     }
 
     #[test]

@@ -43,6 +43,8 @@ pub enum Kind {
     Scenario,
     /// A scenario in the script editor that does not run.
     Script,
+    /// Statements in the dialog for SQL that have not run.
+    Sql,
     /// Code for the workload with this id.
     Code(String),
     /// What a reader has [`Played`] in a step of a lesson, as JSON.
@@ -74,6 +76,7 @@ impl Kind {
             Kind::Design => "design",
             Kind::Scenario => "scenario",
             Kind::Script => "script",
+            Kind::Sql => "SQL",
             Kind::Code(_) => "code",
             Kind::Attempt => "attempt",
         }
@@ -100,7 +103,9 @@ impl Document {
     /// Returns it as a file that the page opens again.
     pub fn file(&self) -> File {
         let (extension, text) = match self.kind {
-            Kind::Lesson | Kind::Course => ("md", self.identified()),
+            // Not `identified`, which would put the reader of lessons into every page's first download.
+            Kind::Lesson | Kind::Course => ("md", self.text.clone()),
+            Kind::Sql => ("sql", self.text.clone()),
             Kind::Code(_) => ("js", self.text.clone()),
             Kind::Design | Kind::Scenario | Kind::Script => ("scenario", self.text.clone()),
             Kind::Attempt => {
@@ -143,6 +148,12 @@ impl Keeper {
     /// The documents of all kinds, the latest first.
     pub fn all_documents(&self) -> Vec<Document> {
         self.listed(None)
+    }
+
+    /// The same without those that the browser has refused, which take no room.
+    pub fn stored_documents(&self) -> Vec<Document> {
+        let is_stored = |it: &Document| !self.refused.contains_key(&self.key_of(it));
+        self.all_documents().into_iter().filter(is_stored).collect()
     }
 
     /// Returns true if the storage has some document that could be deleted.

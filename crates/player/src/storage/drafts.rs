@@ -4,7 +4,7 @@ use super::{Document, Kind};
 use interleave_lesson::course::outline::value_of;
 use interleave_lesson::course::{self, is_course};
 use interleave_lesson::read::{is_lesson, normalized, scalar};
-use interleave_lesson::{own, sharing};
+use interleave_lesson::{id, own, sharing};
 
 impl Document {
     /// Begins a course or a lesson with its template.
@@ -27,11 +27,30 @@ impl Document {
     /// of some `drafts` that has its title, or else of the `present` one.
     pub fn after(mut self, present: &Document, drafts: &[Document]) -> Document {
         let may_be_shared = |it: &&Document| it.kind == self.kind && !it.earlier.is_empty();
+        // A lesson that was begun in the editor has its id in the files that come from there.
+        let may_be_renamed = |it: &&Document| {
+            let ids = sharing::ids_in(&self.text);
+            let is_new = |id: &String| !id::is_derived(id) && !ids.contains(id);
+            !sharing::ids_in(&it.identified()).iter().any(is_new)
+        };
         let namesakes = drafts.iter().filter(|it| it.title == self.title);
-        if let Some(last) = namesakes.chain([present]).find(may_be_shared) {
+        let mut all = namesakes.chain([present].into_iter().filter(may_be_renamed));
+        if let Some(last) = all.find(may_be_shared) {
             self.earlier.splice(..0, last.offered().earlier);
         }
         self
+    }
+
+    /// The title of the lesson that this one corrects, if that was another.
+    pub fn former_title(&self) -> Option<String> {
+        let earlier = self.earlier.first().filter(|_| !self.is_course())?;
+        let is_same = sharing::ids_in(earlier) == sharing::ids_in(&self.identified());
+        title_of(earlier).filter(|title| is_same && *title != self.title)
+    }
+
+    /// The same text as a new lesson, which shares no results with any other.
+    pub fn separated(&self) -> Document {
+        Document::copied(&sharing::without_identity(&self.text), self.begun + 1).offered()
     }
 
     /// The same draft with another text. A course stays one while its text looks like neither.

@@ -46,14 +46,28 @@ impl Keeper {
     /// Saves the script at an address, in place of the one that this tab had. `None` means that the
     /// script runs now, and so is in the address.
     pub fn save_script(&mut self, fragment: &str, script: Option<&str>, continues: Option<&str>) {
-        let all = self.documents(&Kind::Script);
+        let place = Place::Address(fragment.to_string());
+        let blank = Document { place, ..Document::new(Kind::Script, "Script", "") };
+        self.save_typed(blank, script, continues);
+    }
+
+    /// The same for the SQL that was typed in place of some that is `running`.
+    pub fn save_sql(&mut self, running: &str, typed: Option<&str>, continues: Option<&str>) {
+        let blank =
+            Document { place: beside_sql(running), ..Document::new(Kind::Sql, "Script", "") };
+        self.save_typed(blank, typed, continues);
+    }
+
+    /// Returns that SQL.
+    pub fn typed_sql(&self, running: &str) -> Option<String> {
+        self.text_at(&Kind::Sql, &beside_sql(running))
+    }
+
+    fn save_typed(&mut self, blank: Document, text: Option<&str>, continues: Option<&str>) {
+        let all = self.documents(&blank.kind);
         let continued = all.iter().find(|document| Some(&*document.text) == continues);
-        match (script, continued) {
-            (Some(script), _) => {
-                let place = Place::Address(fragment.to_string());
-                let new = Document { place, ..Document::new(Kind::Script, "Script", script) };
-                self.save(&new, continued);
-            }
+        match (text, continued) {
+            (Some(text), _) => self.save(&Document { text: text.to_string(), ..blank }, continued),
             (None, Some(old)) => self.delete(old),
             (None, None) => {}
         }
@@ -78,6 +92,10 @@ impl Keeper {
     pub(super) fn origin_key(&self, workload: &str) -> String {
         format!("interleave.origin.{workload}{}", self.suffix())
     }
+}
+
+fn beside_sql(running: &str) -> Place {
+    Place::Run(0, crc32(&[running.as_bytes()]))
 }
 
 fn number_of(document: &Document) -> Option<u32> {

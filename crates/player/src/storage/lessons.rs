@@ -88,17 +88,18 @@ impl Keeper {
         self.remove_progress(&format!("{}.{learner}", lesson.id));
     }
 
-    /// Returns the latest document for a step of a lesson. It follows the key of the step's task, or
-    /// else its title.
-    pub fn document_at(&self, kind: &Kind, lesson: &Lesson, step: usize) -> Option<Document> {
+    /// The documents for a step of a lesson, the latest first. They follow the key of the step's task,
+    /// or else its title.
+    pub fn documents_at(&self, kind: &Kind, lesson: &Lesson, step: usize) -> Vec<Document> {
         let (ids, place) = (self.ids(lesson), Place::in_lesson(lesson, step));
         let mut all = self.documents(kind);
         all.retain(|it| ids.contains(&it.lesson) && matches!(it.place, Place::Task(_)));
         // Code is worth keeping when its task changes, but moves belong to one scenario.
-        let has_title =
-            |it: &Document| *kind != Kind::Attempt && it.title == lesson.steps[step].title;
-        let found = all.iter().position(|it| it.place == place).or(all.iter().position(has_title));
-        found.map(|found| all.swap_remove(found))
+        match *kind == Kind::Attempt || all.iter().any(|it| it.place == place) {
+            true => all.retain(|it| it.place == place),
+            false => all.retain(|it| it.title == lesson.steps[step].title),
+        }
+        all
     }
 
     /// Returns true if the reader has opened a lesson, or another version of it.

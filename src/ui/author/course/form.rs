@@ -77,9 +77,14 @@ impl Typed {
                 self.focus = Some(row::id(other, if is_up { "up" } else { "down" }));
             }
             Edit::Remove => {
-                if item.kind == Kind::Own && item.text.trim() != own::TEMPLATE.trim() {
-                    let draft = Document::opened(&item.text, 0);
-                    storage::write(|keeper| keeper.save(&draft, None));
+                // The list of removed items ends with the tab, so typed text stays as a draft.
+                let draft = match item.kind {
+                    Kind::Own if item.text.trim() != own::TEMPLATE.trim() => Some(&item.text),
+                    Kind::Text | Kind::Words if !item.text.trim().is_empty() => Some(&self.text),
+                    _ => None,
+                };
+                if let Some(text) = draft {
+                    storage::write(|keeper| keeper.save(&Document::opened(text, 0), None));
                 }
                 removed.borrow_mut().push((place, items.remove(place)));
                 self.focus = Some("course-undo".to_string());

@@ -47,7 +47,8 @@ pub fn now() -> u64 {
 pub fn age(document: &Document) -> String {
     let age = match now().saturating_sub(document.saved_at) / 60_000 {
         _ if document.saved_at == 0 => return "from an earlier visit".to_string(),
-        minutes @ ..120 => counted(minutes.max(1), "minute"),
+        0 => return "just now".to_string(),
+        minutes @ ..120 => counted(minutes, "minute"),
         minutes @ ..2_880 => counted(minutes / 60, "hour"),
         minutes => counted(minutes / 1_440, "day"),
     };

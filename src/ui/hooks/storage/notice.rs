@@ -49,17 +49,21 @@ fn Notice(NoticeProps { files }: &NoticeProps) -> Html {
         let listener = watch(|| write(Keeper::flush));
         move || drop(listener)
     });
-    // It returns for other work, or once the browser refuses again.
-    let dismissed = use_state_eq(Vec::<String>::new);
-    let names = Vec::from_iter(files.iter().map(|file| file.name.clone()));
-    if names.is_empty() {
-        dismissed.set(Vec::new());
-    }
-    if names.iter().all(|name| dismissed.contains(name)) {
+    // Once dismissed, it stays as one button until the work is saved.
+    let is_folded = use_state_eq(|| false);
+    if files.is_empty() {
+        is_folded.set(false);
         return Html::default();
     }
-
     let language = LANGUAGE.with_borrow(Clone::clone);
+    if *is_folded {
+        return html! {
+            <button type="button" id="unsaved" class="notice wrong folded"
+                lang={language.tag_of(words::UNSAVED).to_string()}
+                onclick={move |_| is_folded.set(false)}>{language.say(words::UNSAVED)}</button>
+        };
+    }
+
     let button = |File { name, text }: File| {
         let label = language.fill(words::SAVE_FILE, &[&name]);
         let onclick = move |_| browser::save(&name, &text);
@@ -75,14 +79,14 @@ fn Notice(NoticeProps { files }: &NoticeProps) -> Html {
                     {for files.iter().cloned().map(button)}
                     if has_documents {
                         <button type="button" class="small"
-                            onclick={|_| make_room(Keeper::all_documents, Callback::noop())}>
+                            onclick={|_| make_room(Keeper::stored_documents, Callback::noop())}>
                             {language.say(words::MAKE_ROOM)}
                         </button>
                     }
                 </div>
             </div>
             <button type="button" class="tool" aria-label="Dismiss" lang="en"
-                onclick={move |_| dismissed.set(names.clone())}>{"×"}</button>
+                onclick={move |_| is_folded.set(true)}>{"×"}</button>
         </section>
     }
 }

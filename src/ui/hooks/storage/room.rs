@@ -9,7 +9,8 @@ use yew::prelude::*;
 use super::{age, read, write};
 use crate::player::storage::{Document, File, Keeper};
 use crate::protocols::blocks::phrases::counted;
-use crate::ui::hooks::{browser, sandbox};
+use crate::ui::hooks::browser;
+use crate::ui::hooks::sandbox::{self, Question};
 
 /// Opens the dialog with the documents that `list` returns. `onclose` follows its end.
 pub fn make_room(list: impl Fn(&Keeper) -> Vec<Document> + 'static, onclose: Callback<()>) {
@@ -44,14 +45,25 @@ fn Room(RoomProps { list, onclose }: &RoomProps) -> Html {
     let delete = {
         let (documents, chosen, list) = (documents.clone(), chosen.clone(), list.clone());
         move |_| {
-            let question = format!("Delete {} for good?", counted(chosen.len() as u64, "item"));
+            let titles =
+                Vec::from_iter(chosen.iter().map(|it| format!("“{}”", documents[*it].title)));
+            let question = Question {
+                title: &format!("Delete {} for good?", counted(chosen.len() as u64, "item")),
+                text: &titles.join(", "),
+                yes: "Delete",
+                no: "Cancel",
+            };
             let (documents, chosen, list) = (documents.clone(), chosen.clone(), list.clone());
-            sandbox::confirm(&question, "Delete", move || {
+            sandbox::confirm(&question, move || {
                 write(|keeper| chosen.iter().for_each(|place| keeper.delete(&documents[*place])));
                 chosen.set(BTreeSet::new());
                 documents.set(list.emit(()));
             });
         }
+    };
+    let choose_all = {
+        let (chosen, count) = (chosen.clone(), documents.len());
+        move |_| chosen.set(BTreeSet::from_iter(0..count))
     };
     let row = |(place, document): (usize, &Document)| {
         let (toggled, saved) = (chosen.clone(), documents.clone());
@@ -83,12 +95,15 @@ fn Room(RoomProps { list, onclose }: &RoomProps) -> Html {
             </header>
             <div class="body">
                 if documents.is_empty() {
-                    <p>{"There are no drafts."}</p>
+                    <p>{"There is nothing to delete."}</p>
                 } else {
                     <ul>{for documents.iter().enumerate().map(row)}</ul>
-                    <button type="button" class="small" disabled={chosen.is_empty()} onclick={delete}>
-                        {"Delete the selected"}
-                    </button>
+                    <div class="actions">
+                        <button type="button" class="small" onclick={choose_all}>{"Select all"}</button>
+                        <button type="button" class="small" disabled={chosen.is_empty()} onclick={delete}>
+                            {"Delete the selected"}
+                        </button>
+                    </div>
                 }
             </div>
         </dialog>

@@ -151,7 +151,13 @@ impl Visit {
     pub fn refresh(&self) {
         let lesson = self.progress().full_lesson().clone();
         if !lesson.id.is_empty() && !bookmark::is_on_platform() {
-            self.progress.borrow_mut().set_results(bookmark::results(&lesson));
+            let results = bookmark::results(&lesson);
+            // That tab has deleted them, and this one must not go on showing the reader's work.
+            if results.answered() == 0 && self.progress().results().answered() > 0 {
+                self.progress.borrow_mut().clear();
+                return self.go(0);
+            }
+            self.progress.borrow_mut().set_results(results);
             self.redraw.force_update();
         }
     }
@@ -174,7 +180,7 @@ impl Visit {
         let is_here =
             |it: &Moment| (it.step, it.page) == (self.progress().place(), self.page.get());
         self.reloaded.replace(moment.filter(|it| is_here(it) && self.phase() == Phase::Open));
-        self.find_attempt();
+        self.find_attempts();
         match self.phase() {
             // Nothing moves before the reader has done anything.
             Phase::Beat(beat) if self.store.query().autoplay != Some(true) => {
@@ -262,7 +268,7 @@ impl Visit {
         self.page.set(0);
         let has_picture = self.change(|progress| progress.go(step));
         self.open_at(page);
-        self.find_attempt();
+        self.find_attempts();
         if has_picture {
             self.present();
         }

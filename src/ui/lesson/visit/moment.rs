@@ -1,4 +1,4 @@
-//! Keeps the reader's moment within a step for a reload, and an unfinished attempt for a later visit.
+//! Keeps the reader's moment within a step for a reload, and unfinished attempts for a later visit.
 
 use serde::{Deserialize, Serialize};
 
@@ -35,8 +35,10 @@ pub struct Moment {
 pub struct Kept {
     moment: Moment,
     saved_at: f64,
-    /// The unfinished attempt at the present step.
-    attempt: Option<Document>,
+    /// The unfinished attempts at the present step, the latest first.
+    attempts: Vec<Document>,
+    /// True if the first of them is on the stage.
+    is_under_way: bool,
 }
 
 impl Moment {
@@ -59,28 +61,30 @@ impl Moment {
 }
 
 impl Visit {
-    /// Looks for an attempt that the reader has left at the present step.
-    pub(super) fn find_attempt(&self) {
-        let progress = self.progress();
-        self.kept.borrow_mut().attempt = storage::read(|keeper| {
-            keeper.document_at(&Kind::Attempt, progress.lesson(), progress.place())
+    /// Looks for the attempts that the reader has left at the present step.
+    pub(super) fn find_attempts(&self) {
+        let (progress, mut kept) = (self.progress(), self.kept.borrow_mut());
+        kept.is_under_way = false;
+        kept.attempts = storage::read(|keeper| {
+            keeper.documents_at(&Kind::Attempt, progress.lesson(), progress.place())
         });
     }
 
-    /// Returns true if there is such an attempt, and the stage has nothing that it would replace.
-    pub fn offers_attempt(&self) -> bool {
-        let is_at_start = self.store.scene().now <= self.progress().step().rests_at();
-        self.kept.borrow().attempt.is_some()
-            && is_at_start
+    /// The number of those attempts, or 0 if the stage has something that they would replace.
+    pub fn offered_attempts(&self) -> usize {
+        let count = self.kept.borrow().attempts.len();
+        let is_offered = count > 0
+            && self.store.scene().now <= self.progress().step().rests_at()
             && !self.progress().task().is_demonstration
             && self.is_ready()
-            && self.played().is_none()
+            && self.played().is_none();
+        if is_offered { count } else { 0 }
     }
 
-    /// Brings that attempt back.
-    pub fn resume_attempt(&self) {
-        let played = self.kept.borrow().attempt.as_ref().and_then(|it| Played::from_json(&it.text));
-        if let Some(played) = played {
+    /// Brings one of them back. The latest has the index 0.
+    pub fn resume_attempt(&self, index: usize) {
+        let attempt = self.kept.borrow().attempts.get(index).cloned();
+        if let Some(played) = attempt.and_then(|it| Played::from_json(&it.text)) {
             self.change(|progress| progress.resume(None, 0, true));
             self.store.send(Command::Resume(played.into()));
         }
@@ -91,7 +95,7 @@ impl Visit {
         // The history of the tab outlasts *Delete my results*.
         let record = self.progress().record().cloned().unwrap_or_default();
         let answer = moment.answer.filter(|_| record.answer.is_some());
-        let has_moves = record.solution.is_some() || self.kept.borrow().attempt.is_some();
+        let has_moves = record.solution.is_some() || !self.kept.borrow().attempts.is_empty();
         let played = moment.played.filter(|_| has_moves);
 
         self.change(|it| it.resume(answer, moment.hints.min(record.hints), played.is_some()));
@@ -142,25 +146,30 @@ impl Visit {
             &serde_json::to_string(&moment).unwrap_or_default().into(),
         );
         if let Some(played) = &moment.played {
-            kept.attempt = self.save_attempt(played, kept.attempt.take());
+            self.save_attempt(played, &mut kept);
         }
+        kept.is_under_way = moment.played.is_some();
         (kept.moment, kept.saved_at) = (moment, now);
     }
 
-    /// Saves an attempt in place of the last one. Once the task is solved, the results have its moves.
-    fn save_attempt(&self, played: &Played, last: Option<Document>) -> Option<Document> {
+    /// Saves an attempt in place of the one that it continues. Once the task is solved, the results have
+    /// its moves, and all attempts go.
+    fn save_attempt(&self, played: &Played, Kept { attempts, is_under_way, .. }: &mut Kept) {
         let progress = self.progress();
         if progress.record().is_some_and(|record| record.solution.is_some()) {
-            last.iter().for_each(|last| storage::write(|keeper| keeper.delete(last)));
-            return None;
+            return attempts.drain(..).for_each(|it| storage::write(|keeper| keeper.delete(&it)));
         }
+        let has_same_actions =
+            |it: &Document| Played::from_json(&it.text).is_some_and(|it| it.text == played.text);
+        let continued = attempts.iter().position(|it| *is_under_way || has_same_actions(it));
+        let continued = continued.map(|index| attempts.remove(index));
         let attempt = Document {
             lesson: progress.lesson().id.clone(),
             place: Place::in_lesson(progress.lesson(), progress.place()),
             ..Document::new(Kind::Attempt, &progress.step().title, &played.to_json())
         };
-        storage::write(|keeper| keeper.save(&attempt, last.as_ref()));
-        Some(attempt)
+        storage::write(|keeper| keeper.save(&attempt, continued.as_ref()));
+        attempts.insert(0, attempt);
     }
 
     /// The reader's own moves on the stage. The code of a task has its drafts instead.
