@@ -63,7 +63,7 @@ test('a zip file gives the table, the CSV and what the class chose', async (fixt
   assert.deepEqual(rows.map((row) => row.replace(/^"[^"]*",/, '')), [
     '"name","One leader (step 1)","A second one (step 2)","score","tasks","remark","identity"',
     '"s1234567",1,1,2,2,"","Ann Alpha_1000"',
-    '"\'<b>Bob</b>",0,0,0,2,"in step 2, the moves do not reach the goal","Bob Beta_1001"',
+    '"\'<b>Bob</b>",0,0,0,2,"in step 1, the link claims the point, but the replay does not confirm it; in step 2, the link claims the point, but the moves do not reach the goal","Bob Beta_1001"',
     '"Cem Gamma_1002",1,1,2,2,"the same link is in 2 rows, also in that of Dee Delta_1003","Cem Gamma_1002"',
     '"Dee Delta_1003",1,1,2,2,"the same link is in 2 rows, also in that of Cem Gamma_1002","Dee Delta_1003"',
     '"Eve Epsilon_1004",,,,2,"there is no result link in this hand-in","Eve Epsilon_1004"',

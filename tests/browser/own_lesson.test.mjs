@@ -164,7 +164,8 @@ test('a link opens the lesson for a student, and a damaged one says why not', as
   await share(lecturer, MINE);
   const { hash } = new URL(await lecturer.page.locator('#lesson-link').inputValue());
   assert.ok((await lecturer.page.locator('#lesson-frame').inputValue()).includes(`?embed=1${hash}"`));
-  assert.equal(String(await download(lecturer.page, 'Markdown')), MINE);
+  const file = String(await download(lecturer.page, 'Markdown'));
+  assert.equal(file.replace(/^id: .*\nshared: .*\n/m, ''), MINE);
 
   const { open, page, axe } = await lecturer.fresh();
   await open({ hash: `${hash.slice(0, 70)}%20${hash.slice(70)}).` });

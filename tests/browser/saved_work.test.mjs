@@ -164,6 +164,11 @@ journey('a reload returns to the answer and the moves, and Start again can be un
   await press(page, 'Wait a second');
   await moves(page, ['Wait a second']);
   await press(page, 'Start again');
+  for (const [label, move] of [['Attempt 1', 'Cut off the leader'], ['Attempt 2', 'Wait a second']]) {
+    await page.getByLabel('Earlier attempts').selectOption({ label });
+    await moves(page, [move]);
+    await press(page, 'Start again');
+  }
   await page.getByLabel('Earlier attempts').selectOption({ label: 'Attempt 1' });
   await press(page, 'Wait a second');
   await page.getByText('Done.').waitFor();
@@ -283,7 +288,7 @@ journey('a lecturer corrects a lesson between two students, and grades both at o
   const late = await handIn(bob);
 
   await correct(page, 'wait 1s', 'wait 2s');
-  await page.locator('.share-warning', { hasText: /again: “A second one”\./ }).waitFor();
+  await page.locator('.share-warning', { hasText: /changed: “A second one”\./ }).waitFor();
 
   await lecturer.open({ hash: '#/grade' });
   await page.setInputFiles('#assignment-files', { name: 'lesson.md', mimeType: 'text/plain', buffer: Buffer.from(corrected.file) });

@@ -219,7 +219,12 @@ test('a corrected package keeps the answers, and the student is told of those th
   assert.equal(await second.notice.textContent(), '');
 
   const reworded = await packageOf(lecturer, LESSON.replace(RIGHT, 'Nothing'));
-  await (await launch(student, reworded, { kept })).notice.getByText('Some tasks have changed').waitFor();
+  const third = await launch(student, reworded, { kept });
+  await third.frame.getByRole('button', { name: 'Step 2 of 2' }).click();
+  await third.frame.getByText('Your result: 1 of 2').waitFor();
+
+  const changed = await packageOf(lecturer, LESSON.replace('seed 1', 'seed 2'));
+  await (await launch(student, changed, { kept })).notice.getByText('Some tasks have changed').waitFor();
   const cut = await launch(student, corrected, { kept: { ...kept, suspend_data: kept.suspend_data.slice(0, 20) } });
   await cut.notice.getByText('cannot be read').waitFor();
   assert.equal((await cut.leave()).core.score.raw, '50');

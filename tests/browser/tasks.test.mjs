@@ -125,6 +125,11 @@ for (const [title, hints, moves] of [['Turns', 2, ['Cut', 'Wait']], ['Without tu
     await result(page, 'It does not count');
     assert.deepEqual(await lastProgress(page), { answered: 1, tasks: 4, score: 0, finished: false });
     await reload(page);
+    await result(page, 'It does not count');
+    assert.equal((await lastProgress(page)).score, 0);
+
+    await page.goto('about:blank');
+    await visit(fixture, title);
     await press(page, ...moves);
     await result(page, 'Done.');
     assert.equal((await lastProgress(page)).score, 1);
@@ -144,6 +149,8 @@ test('results outlast a reload, and their link shows them', FAST, async (fixture
   const page = await visit(fixture, 'Choices');
   await press(page, 'Two');
   await reload(page);
+  await go(page, 'Turns');
+  await go(page, 'Choices');
   await press(page, 'One');
   await result(page, 'Correct.');
   await go(page, 'Turns');

@@ -27,13 +27,22 @@ pub(crate) fn of_titles(course: &str, lesson: &str) -> String {
 
 /// Returns true for an id that one of those two has made.
 pub fn is_derived(id: &str) -> bool {
-    let name = id.split_once('.').map_or("", |(_, name)| name);
-    name.len() == 16 && u64::from_str_radix(name, 16).is_ok()
+    is_hash(id, 16)
 }
 
 /// Makes the id of a new lesson. It is shorter than a derived one.
 pub(crate) fn new(origin: &str, seed: u64) -> String {
     format!("{OWN}{:012x}", xxh64(origin.as_bytes(), seed) >> 16)
+}
+
+/// Returns true for such an id.
+pub(crate) fn is_new(id: &str) -> bool {
+    is_hash(id, 12)
+}
+
+fn is_hash(id: &str, digits: usize) -> bool {
+    let name = id.split_once('.').map_or("", |(_, name)| name);
+    name.len() == digits && u64::from_str_radix(name, 16).is_ok()
 }
 
 /// Returns the id that the value of an `id` line gives.

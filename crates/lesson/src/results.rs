@@ -160,7 +160,8 @@ impl Results {
         let has_ids = lesson.has_id && !self.id.is_empty();
         // Two versions of a file without an id may have got different ones.
         let is_derived = id::is_derived(&self.id) || id::is_derived(&lesson.id);
-        if has_ids && (self.id == lesson.id || !is_derived) {
+        // A lesson that the editor has begun has had its id in all versions.
+        if id::is_new(&lesson.id) || has_ids && (self.id == lesson.id || !is_derived) {
             return self.id == lesson.id;
         }
         let present = lesson.version();

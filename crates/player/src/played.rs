@@ -27,6 +27,11 @@ impl Played {
         serde_json::to_string(self).unwrap_or_default()
     }
 
+    /// Returns true if the reader has made the same moves in both, however far they have played.
+    pub fn is_same_attempt(&self, other: &Played) -> bool {
+        self.text == other.text && self.turns.made == other.turns.made
+    }
+
     /// Returns true if only their moments differ.
     pub fn has_moves_of(&self, other: &Played) -> bool {
         self.text == other.text && self.turns == other.turns

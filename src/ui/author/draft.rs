@@ -25,6 +25,8 @@ pub enum Change {
     Add(String),
     /// Shares the draft, which the function notes in it.
     Share(fn(&Document) -> Document),
+    /// Makes a renamed lesson a new one. The lesson that it was becomes an earlier draft.
+    Separate,
 }
 
 impl Change {
@@ -37,7 +39,7 @@ impl Change {
         }
     }
 
-    /// Saves and returns the next draft. The flag is true if the old one stays beside it.
+    /// Saves and returns the next draft. The flag is true if the list of earlier drafts has changed.
     pub fn apply(self, old: &Document) -> (Document, bool) {
         let (new, keeps_old) = match self {
             Change::Open(new) => return (open(new), true),
@@ -63,6 +65,12 @@ impl Change {
                 (old.edited(&outline.write()), false)
             }
             Change::Share(note) => (note(old), false),
+            Change::Separate => {
+                old.former().iter().for_each(|it| storage::write(|keeper| keeper.save(it, None)));
+                let new = old.separated();
+                save(&new, Some(old));
+                return (new, true);
+            }
         };
         save(&new, Some(old).filter(|_| !keeps_old));
         (new, keeps_old)

@@ -183,6 +183,7 @@ fn Editor(props: &EditorProps) -> Html {
                 }
                 if pane == Pane::Share {
                     <Share draft={(*draft).clone()} {review} onshare={change.reform(Change::Share)}
+                        onseparate={change.reform(|()| Change::Separate)}
                         id={original.and_then(|original| original.id.clone())} />
                 }
             </main>

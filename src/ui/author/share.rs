@@ -41,6 +41,8 @@ pub struct ShareProps {
     pub review: Rc<Review>,
     /// Called with the function that notes in the draft how far it is shared.
     pub onshare: Callback<fn(&Document) -> Document>,
+    /// Called to make a renamed lesson a new one.
+    pub onseparate: Callback<()>,
 }
 
 /// The two texts of a lesson or a course that has no errors.
@@ -59,7 +61,7 @@ impl Texts {
             return Texts { file: draft.text.clone(), copy, former_title: None };
         }
         let file = draft.identified();
-        let former_title = draft.former_title();
+        let former_title = draft.former().map(|former| former.title);
         Texts { copy: StudentCopy::of(&file), file: sharing::recorded(&file), former_title }
     }
 }
@@ -67,7 +69,7 @@ impl Texts {
 /// The ways to share a lesson or a course. With errors, only its Markdown can be saved.
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
-    let ShareProps { draft, id, review, onshare } = props;
+    let ShareProps { draft, id, review, onshare, onseparate } = props;
     let (title, what) = (&draft.title, draft.kind.name());
     let status = use_state(String::new);
     let is_current = *review.text == *draft.text;
@@ -83,7 +85,6 @@ pub fn Share(props: &ShareProps) -> Html {
             onoffer.emit(Document::offered);
         }
     });
-    let onseparate = onshare.reform(|_| Document::separated as fn(&_) -> _);
     let onshare = match is_own {
         true => onshare.reform(|()| Document::shared as fn(&_) -> _),
         false => Callback::noop(),
@@ -119,8 +120,8 @@ pub fn Share(props: &ShareProps) -> Html {
             if let Some(Texts { copy, former_title, .. }) = &*texts {
                 if let Some(former) = former_title {
                     <p class="share-former">
-                        {format!("This corrects “{former}”, so students keep their results. ")}
-                        <button type="button" class="link" onclick={onseparate}>{"Make it a separate lesson"}</button>
+                        {format!("This is a new version of “{former}”, so results carry over. ")}
+                        <button type="button" class="link" onclick={onseparate.reform(|_| ())}>{"Make it a separate lesson"}</button>
                     </p>
                 }
                 for warning in copy.warnings() {

@@ -59,7 +59,7 @@ pub fn SqlDialog() -> Html {
             let (typing, refuse) = (typing.clone(), refuse.clone());
             let question = Question {
                 title: "Discard your changes?",
-                text: "The dialog then shows the statements that are running.",
+                text: "You will lose what you have typed since you last pressed Run.",
                 yes: "Discard",
                 no: "Cancel",
             };

@@ -312,15 +312,17 @@ fn a_file_does_not_take_the_id_of_a_lesson_that_was_begun_in_the_editor() {
 
 #[test]
 fn a_renamed_lesson_can_become_a_separate_one() {
-    let (file, first) = share(&mut Document::copied(LESSON, 1));
-    let renamed = Document::opened(&file, 2).edited(&edited(&file, "Two leaders", "Next week"));
-    assert_eq!(renamed.former_title().as_deref(), Some("Two leaders"));
-    let mut separate = renamed.separated();
-    assert_eq!(separate.former_title(), None);
+    for mut draft in [Document::copied(LESSON, 1), Document::opened(LESSON, 1)] {
+        let (file, first) = share(&mut draft);
+        let renamed = draft.edited(&edited(&file, "Two leaders", "Next week"));
+        assert_eq!(renamed.former().map(|former| former.text), Some(file));
+        let mut separate = renamed.separated();
+        assert_eq!(separate.former(), None);
 
-    let browser = Browser::default();
-    browser.solve(&lesson(&first.text));
-    assert_eq!(browser.visit(&lesson(&share(&mut separate).1.text)).0.answered(), 0);
+        let browser = Browser::default();
+        browser.solve(&lesson(&first.text));
+        assert_eq!(browser.visit(&lesson(&share(&mut separate).1.text)).0.answered(), 0);
+    }
 }
 
 #[test]

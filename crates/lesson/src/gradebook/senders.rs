@@ -66,7 +66,7 @@ fn mail_in(identity: &str) -> Option<&str> {
     identity.split([' ', ',', '<', '>']).find(|word| word.contains('@'))
 }
 
-/// Returns true if an identity has a name, and a signature is no form of it.
+/// Returns true if a signature and an identity have names, and the first is no form of the second.
 fn is_other_name(signature: &str, identity: &str) -> bool {
     let (signature, identity) = (in_ascii(signature), in_ascii(identity));
     let mail = mail_in(&identity).unwrap_or_default();
@@ -76,18 +76,21 @@ fn is_other_name(signature: &str, identity: &str) -> bool {
         (words(&signature), identity.replace(mail, "").replace("_late_", "_"));
     let name = words(&without_mail);
 
-    // An id or a nickname, such as `s1234567` or `coolcat99`, has no name to compare.
-    let parts = [&without_mail, local_part].map(|it| it.split(|it: char| !it.is_alphanumeric()));
-    let names = parts.into_iter().flatten().filter(|it| it.chars().all(char::is_alphabetic));
-    let has_name = names.map(str::len).sum::<usize>() > 2;
     let is_known = |word: &&str| {
         let is_initial = word.len() == 1;
         name.iter().chain(&account).any(|it| it == word || is_initial && it.starts_with(word))
     };
-    has_name
+    has_name(&signature)
+        && has_name(&format!("{without_mail} {local_part}"))
         && !signed.iter().all(is_known)
         && (mail.is_empty() || !signature.contains(mail))
         && ![&name, &account].iter().any(|words| is_made_of(&words.concat(), &signed))
+}
+
+/// An id or a nickname, such as `s1234567` or `coolcat99`, has no name to compare.
+fn has_name(text: &str) -> bool {
+    let parts = text.split(|it: char| !it.is_alphanumeric());
+    parts.filter(|it| it.chars().all(char::is_alphabetic)).map(str::len).sum::<usize>() > 2
 }
 
 /// A name in lower case and in ASCII, without apostrophes. `ü`, `ue` and `u` give the same.
@@ -108,7 +111,8 @@ fn is_made_of(letters: &str, signed: &[&str]) -> bool {
     let has_initials = rest.len() <= others.len()
         && rest.chars().all(|initial| others.iter().any(|word| word.starts_with(initial)));
     let is_abbreviated = others.iter().any(|word| word.len() == 1 && rest.starts_with(word));
-    !whole.is_empty() && (has_initials || is_abbreviated)
+    // With all signed words in it, the rest may be further names.
+    !whole.is_empty() && (others.is_empty() || has_initials || is_abbreviated)
 }
 
 fn words(text: &str) -> Vec<&str> {
@@ -132,7 +136,7 @@ mod tests {
             "al7",
             "",
         ] {
-            for signature in ["Ada Lovelace", "ada", "LOVELACE, Ada", "", "1234567"] {
+            for signature in ["Ada Lovelace", "ada", "LOVELACE, Ada", "", "1234567", "s7654321"] {
                 assert!(!is_other_name(signature, identity), "{signature}: {identity}");
             }
         }
@@ -141,6 +145,7 @@ mod tests {
             ("A. Lovelace", "lovelaceada_101"),
             ("Ada Lovelace", "alovelace@example.org"),
             ("Ada Lovelace", "coolcat99@example.org"),
+            ("Ada Lovelace", "lovelaceaugustaada_101"),
             ("Kurt Goedel", "Kurt Gödel_7"),
             ("Kurt Gödel", "godelkurt_7"),
             ("Erdos Pal", "Pál Erdős_7"),

@@ -25,18 +25,17 @@ impl Lab {
             Ok(opened) => opened,
             Err(broken) => return self.offer_repair(broken),
         };
-        // Without a header, only the notice leads back. So it skips the runs that were only looked at.
         let (has_header, has_work) = (self.shell.has_header(), self.has_work());
-        let is_offered = self.shell.notice.as_ref().is_some_and(|it| it.offer == Some(Offer::Undo));
-        let is_passing = !has_header && !has_work && is_offered;
         self.shell.notice = opened.source.notice().map(|text| Notice::new(text, false));
-        if is_passing || (has_work && !has_header) {
-            self.shell.notice.get_or_insert_with(replaced_notice);
-        }
         let change = Change::Opening(std::mem::take(&mut self.shell.unsent));
         let announcement = self.show(change, &format!("open {}", opened.source.title), opened);
-        if is_passing {
+        // Without a header, only a notice leads back. So it skips the runs that were only looked at.
+        if !has_header && !has_work {
             self.undo.skip_last();
+            self.update_undo_labels();
+        }
+        if !has_header && self.shell.undo.back.is_some() {
+            self.shell.notice.get_or_insert_with(replaced_notice);
         }
         announcement
     }

@@ -470,6 +470,7 @@ mod tests {
         for nodes in ["nodes=4", "nodes=5", "nodes=6"] {
             lab.send(Command::OpenText(SILENT.replace("nodes=3", nodes)));
             assert_eq!(offer(&lab), Some(Offer::Undo));
+            lab.send(Command::Notify("Loading…".into(), false));
         }
         lab.send(Command::Undo);
         assert_eq!(lab.player.text(), work);

@@ -23,9 +23,9 @@ pub struct Document {
     pub lesson: String,
     pub title: String,
     pub text: String,
-    /// For the draft of a lesson or a course, the time at which it was begun.
+    /// For an attempt, and for the draft of a lesson or a course, the time at which it was begun.
     pub begun: u64,
-    /// For such a draft, the texts that students may have got: see
+    /// For a draft, the texts that students may have got: see
     /// [`identified`](interleave_lesson::sharing::identified).
     pub earlier: Vec<String>,
     /// The time of its last edit, in milliseconds since 1970; 0 if that is not known.

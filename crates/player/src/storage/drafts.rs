@@ -41,11 +41,11 @@ impl Document {
         self
     }
 
-    /// The title of the lesson that this one corrects, if that was another.
-    pub fn former_title(&self) -> Option<String> {
+    /// The lesson that this one corrects, if that had another title.
+    pub fn former(&self) -> Option<Document> {
         let earlier = self.earlier.first().filter(|_| !self.is_course())?;
         let is_same = sharing::ids_in(earlier) == sharing::ids_in(&self.identified());
-        title_of(earlier).filter(|title| is_same && *title != self.title)
+        Some(Document::opened(earlier, self.begun)).filter(|it| is_same && it.title != self.title)
     }
 
     /// The same text as a new lesson, which shares no results with any other.

@@ -1,11 +1,14 @@
 //! Keeps the reader's moment within a step for a reload, and unfinished attempts for a later visit.
 
+use std::cmp::Reverse;
+
 use serde::{Deserialize, Serialize};
 
 use super::Visit;
 use crate::lesson::Task;
 use crate::lesson::attempt::Verdict;
 use crate::lesson::beat::Phase;
+use crate::lesson::progress::Progress;
 use crate::player::played::Played;
 use crate::player::storage::{Document, Kind, Place};
 use crate::types::Time;
@@ -27,6 +30,8 @@ pub struct Moment {
     entered: usize,
     hints: usize,
     is_solved: bool,
+    /// True if the moves do not count, because this visit has shown the solution.
+    is_shown: bool,
     played: Option<Played>,
 }
 
@@ -35,10 +40,10 @@ pub struct Moment {
 pub struct Kept {
     moment: Moment,
     saved_at: f64,
-    /// The unfinished attempts at the present step, the latest first.
+    /// The unfinished attempts at the present step. The one that was begun last comes first.
     attempts: Vec<Document>,
-    /// True if the first of them is on the stage.
-    is_under_way: bool,
+    /// The index of the one that is on the stage.
+    current: Option<usize>,
 }
 
 impl Moment {
@@ -64,10 +69,11 @@ impl Visit {
     /// Looks for the attempts that the reader has left at the present step.
     pub(super) fn find_attempts(&self) {
         let (progress, mut kept) = (self.progress(), self.kept.borrow_mut());
-        kept.is_under_way = false;
+        kept.current = None;
         kept.attempts = storage::read(|keeper| {
             keeper.documents_at(&Kind::Attempt, progress.lesson(), progress.place())
         });
+        kept.attempts.sort_by_key(|attempt| Reverse(attempt.begun));
     }
 
     /// The number of those attempts, or 0 if the stage has something that they would replace.
@@ -103,6 +109,9 @@ impl Visit {
             self.entered.set(moment.entered);
             self.play_to_result(moment.at);
         } else if let Some(played) = played {
+            if moment.is_shown {
+                self.change(Progress::recall_shown);
+            }
             self.store.send(Command::Resume(played.into()));
             if moment.is_solved {
                 self.test();
@@ -132,6 +141,7 @@ impl Visit {
                 entered: self.entered.get(),
                 hints: progress.task().hints,
                 is_solved: matches!(progress.task().verdict, Verdict::Solved(_)),
+                is_shown: progress.is_shown(),
                 played: self.played(),
             }
         };
@@ -145,31 +155,32 @@ impl Visit {
             &browser::address(),
             &serde_json::to_string(&moment).unwrap_or_default().into(),
         );
-        if let Some(played) = &moment.played {
-            self.save_attempt(played, &mut kept);
-        }
-        kept.is_under_way = moment.played.is_some();
+        kept.current = moment.played.as_ref().and_then(|it| self.save_attempt(it, &mut kept));
         (kept.moment, kept.saved_at) = (moment, now);
     }
 
-    /// Saves an attempt in place of the one that it continues. Once the task is solved, the results have
-    /// its moves, and all attempts go.
-    fn save_attempt(&self, played: &Played, Kept { attempts, is_under_way, .. }: &mut Kept) {
-        let progress = self.progress();
+    /// Saves an attempt in place of the one that it continues, and returns its index. Once the task is
+    /// solved, the results have its moves, and all attempts go.
+    fn save_attempt(&self, played: &Played, kept: &mut Kept) -> Option<usize> {
+        let (progress, attempts) = (self.progress(), &mut kept.attempts);
         if progress.record().is_some_and(|record| record.solution.is_some()) {
-            return attempts.drain(..).for_each(|it| storage::write(|keeper| keeper.delete(&it)));
+            attempts.drain(..).for_each(|it| storage::write(|keeper| keeper.delete(&it)));
+            return None;
         }
-        let has_same_actions =
-            |it: &Document| Played::from_json(&it.text).is_some_and(|it| it.text == played.text);
-        let continued = attempts.iter().position(|it| *is_under_way || has_same_actions(it));
-        let continued = continued.map(|index| attempts.remove(index));
+        let is_same = |it: &Document| {
+            Played::from_json(&it.text).is_some_and(|it| it.is_same_attempt(played))
+        };
+        let index = kept.current.or_else(|| attempts.iter().position(is_same));
+        let continued = index.map(|index| attempts.remove(index));
         let attempt = Document {
             lesson: progress.lesson().id.clone(),
             place: Place::in_lesson(progress.lesson(), progress.place()),
+            begun: continued.as_ref().map_or_else(storage::now, |it| it.begun),
             ..Document::new(Kind::Attempt, &progress.step().title, &played.to_json())
         };
         storage::write(|keeper| keeper.save(&attempt, continued.as_ref()));
-        attempts.insert(0, attempt);
+        attempts.insert(index.unwrap_or(0), attempt);
+        index.or(Some(0))
     }
 
     /// The reader's own moves on the stage. The code of a task has its drafts instead.
