@@ -175,8 +175,11 @@ impl Results {
     /// have all tasks of the other, or their headings, because different lessons may repeat a task.
     pub(super) fn has_tasks_of(&self, lesson: &Lesson) -> bool {
         let (records, tasks) = (&self.records, lesson.version().tasks);
+        // The author of a lesson with a new id has said that it is not a version of another.
+        let counts_headings = !id::is_new(&self.id);
         let is_like = |record: &Record, task: &TaskId| {
-            record.task == task.key || record.title == lesson.steps[task.step].title
+            record.task == task.key
+                || counts_headings && record.title == lesson.steps[task.step].title
         };
         records.iter().any(|record| tasks.iter().any(|task| record.task == task.key))
             && (self.title == lesson.title

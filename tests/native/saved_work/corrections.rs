@@ -322,6 +322,10 @@ fn a_renamed_lesson_can_become_a_separate_one() {
         let browser = Browser::default();
         browser.solve(&lesson(&first.text));
         assert_eq!(browser.visit(&lesson(&share(&mut separate).1.text)).0.answered(), 0);
+
+        let mut changed = separate.edited(&edited(&separate.text, "wait 1s", "wait 2s"));
+        let handed_in = link(&lesson(&share(&mut changed).1.text), "");
+        assert_eq!(grade(&[lesson(&first.text)], &[handed_in])[0].0, None);
     }
 }
 
