@@ -111,13 +111,13 @@ pub fn diagram() -> Option<Diagram> {
     DIAGRAM.get()
 }
 
-/// Loads the diagram when it is to be shown, and in the full laboratory after the first picture.
+/// Loads the diagram when it is to be shown, and in the full laboratory after the dialogs and panels.
 /// Returns true while it is on its way.
 #[hook]
 pub fn use_diagram(store: &Store, shell: &Shell) -> bool {
     let need = match (shell.diagram.open || shell.stage.is_diagram(), shell.query.controls) {
         (true, _) => Need::Now,
-        (false, Controls::Full) => Need::Later,
+        (false, Controls::Full) if get().is_some() => Need::Later,
         (false, _) => Need::None,
     };
     let is_loading = use_part(store, shell, &DIAGRAM, need);
