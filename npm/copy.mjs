@@ -81,7 +81,7 @@ function readRecord(folder) {
     if (!isValid) throw new Error('it lists something that is no file of a copy');
     return new Map(entries);
   } catch (error) {
-    throw new Error(`${path} is damaged: ${/** @type {Error} */ (error).message}. Restore it, or copy into a new folder`);
+    throw new Error(`${path} is damaged: ${/** @type {Error} */ (error).message}. Restore it, or copy into a new folder`, { cause: error });
   }
 }
 

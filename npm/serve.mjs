@@ -50,7 +50,7 @@ export async function serve(site, port) {
   } catch (error) {
     const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
     const why = code === 'EADDRINUSE' ? 'another program uses it' : message;
-    throw new Error(`port ${port} of ${HOST} cannot be used: ${why}. Choose another with --port, or any free one with --port 0`);
+    throw new Error(`port ${port} of ${HOST} cannot be used: ${why}. Choose another with --port, or any free one with --port 0`, { cause: error });
   }
   return /** @type {import('node:net').AddressInfo} */ (server.address()).port;
 }

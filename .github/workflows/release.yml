@@ -28,7 +28,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - run: cargo xtask package --only ${{ matrix.only }}
       - uses: actions/upload-artifact@v7
         with:

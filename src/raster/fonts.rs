@@ -6,51 +6,66 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock, Mutex};
 
+use harfrust::{Buffer, Font, ShapeOptions, ShaperFont};
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Stretch, Style};
-use resvg::usvg::{FontResolver, Options};
+use resvg::usvg::{self, FontData, FontKey, FontResolver};
+use skrifa::FontRef;
+use skrifa::charmap::Charmap;
 use unicode_bidi::{Level, ParagraphBidiInfo};
 
 use crate::draw::{Anchor, Drawing, Element, Point, Shape, text};
 use crate::view::writing;
 use interleave_model::sort::SortShort;
 
-const FAMILY: &str = "Inter";
 const REGULAR_WEIGHT: u16 = 400;
 const BOLD_WEIGHT: u16 = 600;
 
-/// The included typeface alone, so that a picture in its letters is the same on every machine.
-static INCLUDED: LazyLock<Arc<Database>> = LazyLock::new(|| {
+/// The regular and the bold face of the included typeface. A picture in its letters is the same on
+/// every machine.
+const INCLUDED: [&[u8]; 2] = [
+    include_bytes!("../../crates/draw/fonts/inter-400.otf"),
+    include_bytes!("../../crates/draw/fonts/inter-600.otf"),
+];
+
+/// The system's fonts. Few pictures need them, and loading takes time.
+static SYSTEM: LazyLock<Database> = LazyLock::new(|| {
     let mut fonts = Database::new();
-    fonts.load_font_data(include_bytes!("../../crates/draw/fonts/inter-400.otf").to_vec());
-    fonts.load_font_data(include_bytes!("../../crates/draw/fonts/inter-600.otf").to_vec());
-    fonts.set_sans_serif_family(FAMILY);
-    Arc::new(fonts)
-});
-
-/// The included typeface and the system's fonts. Few pictures need them, and loading takes time.
-static ALL: LazyLock<Arc<Database>> = LazyLock::new(|| {
-    let mut fonts = Database::clone(&INCLUDED);
     fonts.load_system_fonts();
-    fonts.set_sans_serif_family(FAMILY);
-    Arc::new(fonts)
+    fonts
 });
 
-/// Returns a drawing in which one font covers each text, and the options with which resvg finds it.
-pub fn prepare(drawing: &Drawing) -> (Drawing, Options<'static>) {
-    let needs_system = unknown_letters(drawing).next().is_some();
+/// Gives resvg its fonts. Their keys count the included faces, and then those of the system.
+pub struct Fonts;
+
+impl FontResolver for Fonts {
+    fn select_font(&self, font: &usvg::Font) -> Option<FontKey> {
+        Some(FontKey((font.weight() >= BOLD_WEIGHT).into()))
+    }
+
+    fn select_fallback(
+        &self,
+        letter: char,
+        font: &usvg::Font,
+        tried: &[FontKey],
+    ) -> Option<FontKey> {
+        let id = fallback(letter, font.weight() >= BOLD_WEIGHT)?;
+        let place = INCLUDED.len() + SYSTEM.faces().position(|face| face.id == id)?;
+        Some(FontKey(place as u64)).filter(|key| !tried.contains(key))
+    }
+
+    fn load(&self, FontKey(place): FontKey) -> Option<FontData> {
+        match INCLUDED.get(place as usize) {
+            Some(face) => Some(FontData { data: Arc::new(*face), index: 0 }),
+            None => data_of(SYSTEM.faces().nth(place as usize - INCLUDED.len())?.id),
+        }
+    }
+}
+
+/// Returns a drawing in which one font covers each text.
+pub fn prepare(drawing: &Drawing) -> Drawing {
     let mut drawing = drawing.clone();
     drawing.elements.iter_mut().for_each(split_texts);
-
-    let font_resolver = FontResolver {
-        select_fallback: Box::new(|letter, tried, fonts| {
-            let bold = fonts.face(*tried.first()?)?.weight.0 >= BOLD_WEIGHT;
-            fallback(letter, bold).filter(|font| !tried.contains(font))
-        }),
-        ..FontResolver::default()
-    };
-    let fontdb = if needs_system { ALL.clone() } else { INCLUDED.clone() };
-    let font_family = FAMILY.to_string();
-    (drawing, Options { fontdb, font_family, font_resolver, ..Options::default() })
+    drawing
 }
 
 /// Returns the letters of a drawing that no font has.
@@ -76,7 +91,7 @@ fn unknown_letters(drawing: &Drawing) -> impl Iterator<Item = char> {
 fn fallback(letter: char, bold: bool) -> Option<ID> {
     static FOUND: Mutex<BTreeMap<(char, bool), Option<ID>>> = Mutex::new(BTreeMap::new());
     let search = || {
-        let mut faces: Vec<&FaceInfo> = ALL.faces().collect();
+        let mut faces: Vec<&FaceInfo> = SYSTEM.faces().collect();
         faces.sort_short_by_key(|face| (difference(face, bold), &face.post_script_name));
         faces.into_iter().map(|face| face.id).find(|&font| can_draw(font, letter))
     };
@@ -93,14 +108,27 @@ fn difference(face: &FaceInfo, bold: bool) -> (bool, bool, bool, bool, u16) {
 }
 
 /// Returns true if a font has a letter as shapes. Some emoji fonts have only bitmaps.
-fn can_draw(font: ID, letter: char) -> bool {
-    let drawable = ALL.with_face_data(font, |data, index| {
-        let face = rustybuzz::ttf_parser::Face::parse(data, index).ok()?;
-        let glyph = face.glyph_index(letter)?;
-        let has_shape = face.glyph_bounding_box(glyph).is_some() || face.is_color_glyph(glyph);
-        Some(has_shape || letter.is_whitespace())
-    });
-    drawable.flatten() == Some(true)
+fn can_draw(id: ID, letter: char) -> bool {
+    // This looks into the file without a copy of it.
+    let find =
+        |data: &[u8], index| Charmap::new(&FontRef::from_index(data, index).ok()?).map(letter);
+    let Some(glyph) = SYSTEM.with_face_data(id, find).flatten() else { return false };
+    let has_shape = |font: Font| {
+        font.outline_glyphs().get(glyph).is_some() || font.color_glyphs().get(glyph).is_some()
+    };
+    letter.is_whitespace() || font_of(id).is_some_and(has_shape)
+}
+
+/// Returns a font of the system. Each is read once.
+fn data_of(id: ID) -> Option<FontData> {
+    static READ: Mutex<BTreeMap<ID, Option<FontData>>> = Mutex::new(BTreeMap::new());
+    let copy = |data: &[u8], index| FontData { data: Arc::new(data.to_vec()), index };
+    READ.lock().ok()?.entry(id).or_insert_with(|| SYSTEM.with_face_data(id, copy)).clone()
+}
+
+fn font_of(id: ID) -> Option<Font> {
+    let FontData { data, index } = data_of(id)?;
+    Font::new(data, index)
 }
 
 /// A part of a line in one font and one direction.
@@ -114,15 +142,14 @@ struct Run {
 impl Run {
     /// Returns the width at font size 1.
     fn width(&self, bold: bool) -> f64 {
-        let shaped = |data: &[u8], index| {
-            let face = rustybuzz::Face::from_slice(data, index)?;
-            let mut letters = rustybuzz::UnicodeBuffer::new();
-            letters.push_str(&self.text);
-            let glyphs = rustybuzz::shape(&face, &[], letters);
-            let advance: i32 = glyphs.glyph_positions().iter().map(|glyph| glyph.x_advance).sum();
-            Some(f64::from(advance) / f64::from(face.units_per_em()))
-        };
-        let measured = self.font.and_then(|font| ALL.with_face_data(font, shaped)?);
+        let measured = self.font.and_then(font_of).and_then(|font| {
+            let mut buffer = Buffer::new();
+            buffer.push_str(&self.text);
+            buffer.guess_segment_properties();
+            harfrust::shape(&ShaperFont::new(&font), &mut buffer, ShapeOptions::new()).ok()?;
+            let advance: i32 = buffer.glyph_positions().iter().map(|glyph| glyph.x_advance).sum();
+            Some(f64::from(advance) / f64::from(font.units_per_em()))
+        });
         measured.unwrap_or_else(|| text::width(&self.text, 1.0, bold))
     }
 }

@@ -5,7 +5,7 @@ mod fonts;
 use std::collections::BTreeSet;
 
 use resvg::tiny_skia::{Pixmap, Transform};
-use resvg::usvg::Tree;
+use resvg::usvg::{Options, Resolvers, Tree};
 
 use crate::animation::Gif;
 use crate::draw::{Drawing, Theme, svg};
@@ -32,9 +32,10 @@ pub fn missing_letters<'a>(drawings: impl IntoIterator<Item = &'a Drawing>) -> O
 
 /// Returns a drawing as pixels, `scale` of them for each unit.
 fn pixels(drawing: &Drawing, theme: Theme, scale: f32) -> Result<Pixmap, String> {
-    let (drawing, options) = fonts::prepare(drawing);
-    let text = svg::write(&drawing, theme);
-    let tree = Tree::from_str(&text, &options).map_err(|error| error.to_string())?;
+    let text = svg::write(&fonts::prepare(drawing), theme);
+    let resolvers = Resolvers { font: &fonts::Fonts, ..Resolvers::default() };
+    let tree = Tree::from_str(&text, &Options::default(), &resolvers);
+    let tree = tree.map_err(|error| error.to_string())?;
     let size = tree.size().to_int_size().scale_by(scale).ok_or("the picture is too large")?;
     let mut pixmap = Pixmap::new(size.width(), size.height()).ok_or("the picture is too large")?;
     resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixmap.as_mut());

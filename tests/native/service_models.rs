@@ -171,7 +171,7 @@ fn passive_checks_follow_envoy() {
     );
     let changes = changes(&lines, (USERS, "ejected"), (SECOND, 2_200 * SECOND));
     let lengths: Vec<Time> =
-        changes.chunks_exact(2).map(|it| (it[1].0 - it[0].0) / SECOND).collect();
+        changes.as_chunks::<2>().0.iter().map(|it| (it[1].0 - it[0].0) / SECOND).collect();
     assert_eq!(lengths, [30, 60, 90, 120, 150, 180, 210, 240, 270, 300, 300]);
     assert_eq!(total(&*run(&lines, changes[0].0), Metric::Errors), 5.0);
 }

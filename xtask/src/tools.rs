@@ -44,7 +44,7 @@ pub const TRUNK: CargoTool = CargoTool {
 pub const WASM_BINDGEN: CargoTool = CargoTool {
     program: "wasm-bindgen",
     package: "wasm-bindgen-cli",
-    version: "0.2.129",
+    version: "0.2.132",
     // TLS is for its test runner alone.
     features: &["--no-default-features", "--bin", "wasm-bindgen"],
     hot: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
@@ -77,8 +77,8 @@ pub const MUTANTS: CargoTool = CargoTool {
 /// The version of Binaryen, whose `wasm-opt` shrinks the release page.
 const BINARYEN: &str = "121";
 
-/// The first Node.js that playwright-core runs on.
-pub const NODE_MAJOR_MIN: u32 = 20;
+/// The oldest Node.js that the scripts and tests support.
+pub const NODE_MAJOR_MIN: u32 = 26;
 
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
@@ -232,7 +232,7 @@ mod tests {
     fn versions_are_read_from_what_programs_print() {
         let cases = [
             ("trunk 0.21.14\n", "0.21.14"),
-            ("wasm-bindgen 0.2.129", "0.2.129"),
+            ("wasm-bindgen 0.2.132", "0.2.132"),
             ("wasm-opt version 132 (version_132)", "132"),
             ("v20.20.2", "20.20.2"),
         ];

@@ -80,7 +80,8 @@ impl Seen {
         let Some((upto, beyond)) = rest.split_at_checked(count as usize) else {
             return Seen::default();
         };
-        let dots = beyond.chunks_exact(2).map(|dot| (NodeId(dot[0] as u32), dot[1]));
+        let dots =
+            beyond.as_chunks::<2>().0.iter().map(|&[node, count]| (NodeId(node as u32), count));
         Seen { upto: Vector(upto.to_vec()), beyond: dots.collect() }
     }
 

@@ -54,7 +54,7 @@ impl ModuleFile {
 
 /// Returns the scenario of an error, if it lacked only its module.
 pub fn waiting(error: &OpenError) -> Option<FullScenario> {
-    let text = Some(&*error.text).filter(|_| error.title == NEEDS_MODULE)?;
+    let text = (error.title == NEEDS_MODULE).then_some(&*error.text)?;
     parse_full(text).ok().or_else(|| Some(link::open_full(text).ok()?.0))
 }
 

@@ -72,7 +72,7 @@ impl Change {
                 return (new, true);
             }
         };
-        save(&new, Some(old).filter(|_| !keeps_old));
+        save(&new, (!keeps_old).then_some(old));
         (new, keeps_old)
     }
 }

@@ -47,7 +47,7 @@ pub fn Transcript(TranscriptProps { editor, consoles, may_rewrite }: &Transcript
         let is_chosen = *may_rewrite && *chosen == Some(number) && entry.statement.is_some();
         let (seeker, chooser) = (editor.clone(), chosen.setter());
         let onclick = move |_| {
-            chooser.set(Some(number).filter(|_| !is_chosen));
+            chooser.set((!is_chosen).then_some(number));
             seeker.seek(number);
         };
         html! {

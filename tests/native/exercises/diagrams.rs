@@ -63,7 +63,7 @@ proptest! {
 }
 
 fn check_against_brute_force(events: &[usize]) {
-    let pairs = events.chunks_exact(2).map(|pair| (pair[0], pair[1]));
+    let pairs = events.as_chunks::<2>().0.iter().map(|pair| (pair[0], pair[1]));
     let messages = Vec::from_iter(pairs.filter(|(from, to)| from / 3 != to / 3));
     let typed =
         Vec::from_iter(messages.iter().map(|(from, to)| format!("E{from}>E{to}"))).join(" ");

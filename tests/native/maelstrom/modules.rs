@@ -37,10 +37,9 @@ fn a_bug_that_needs_a_crash_is_shrunk_to_its_four_actions() {
     passes(&desk.test(module, &format!("{flags} partition,pause")));
     let result = desk.test(module, &format!("{flags} partition,pause,crash"));
     assert_eq!(result["actions"], 4);
-    let hash = Sha256::digest(fs::read(module).unwrap());
-    let lines = format!(
-        "sha256:{hash:x} *generate*crash n*restart n*generate*expect violated right_answers"
-    );
+    let hash = sha256(&fs::read(module).unwrap());
+    let lines =
+        format!("sha256:{hash} *generate*crash n*restart n*generate*expect violated right_answers");
     says(&desk.read(&result["scenario"]), &lines);
     says(&desk.read(&result["report"]), "<svg*>n0<*>n1<*>n2<*crashes*← the failure*n0 is ready");
 
@@ -101,12 +100,12 @@ fn a_module_sees_no_file_environment_or_real_clock() {
 #[test]
 fn a_scenario_or_link_never_starts_an_executable() {
     let desk = Desk::new();
-    let hash = Sha256::digest(fs::read(desk.script("")).unwrap());
+    let hash = sha256(&fs::read(desk.script("")).unwrap());
     for (words, error) in [
-        (format!("node sha256:{hash:x}"), "it is no WebAssembly*needs the module node"),
-        (format!("../node sha256:{hash:x}"), "line 3, column 9: this is not the name of a file"),
+        (format!("node sha256:{hash}"), "it is no WebAssembly*needs the module node"),
+        (format!("../node sha256:{hash}"), "line 3, column 9: this is not the name of a file"),
         ("node processes".to_string(), "line 3, column 14: this is not the hash"),
-        (format!("node sha256:{hash:x}\n| 1;"), "line 4*already run the program of line 3"),
+        (format!("node sha256:{hash}\n| 1;"), "line 4*already run the program of line 3"),
     ] {
         let text = format!("interleave 1\nown_echo\nprogram {words}\nat 1s c1 echo a\n");
         fs::write(desk.path("a.scenario"), &text).unwrap();
@@ -137,4 +136,8 @@ fn a_file_that_cannot_be_a_node_is_refused_with_the_reason() {
         fs::write(desk.path("a.wasm"), bytes).unwrap();
         says(&desk.test(&desk.path("a.wasm"), "")["error"], why);
     }
+}
+
+fn sha256(bytes: &[u8]) -> String {
+    Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect()
 }

@@ -12,7 +12,7 @@ use interleave_sim::trace::{Event, EventKind};
 /// Writes the events of the runs, one run after the other.
 pub fn write(runs: &[(&str, &dyn Session)], window: Window, line: &mut dyn FnMut(&str)) {
     for (title, run) in runs {
-        let title = Some(*title).filter(|_| runs.len() > 1);
+        let title = (runs.len() > 1).then_some(*title);
         for step in Walk::new(*run, window) {
             line(&event(*run, title, &step.event));
         }

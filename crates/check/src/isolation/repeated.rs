@@ -138,7 +138,7 @@ impl Recorded {
             history.add(Transaction {
                 session: format!("c{t}").into(),
                 began_at: 2 * self.span[t].0,
-                ended_at: Some(2 * self.span[t].1 + 1).filter(|_| known),
+                ended_at: known.then_some(2 * self.span[t].1 + 1),
                 status: self.status[t],
                 calls: vec![t; accesses.len()],
                 accesses,

@@ -31,7 +31,7 @@ fn history(text: &str) -> crate::History<KeyValue> {
                 "W" => (KeyValueOp::Put(key.into(), value.into()), KeyValueOut::Ok),
                 "A" => (KeyValueOp::Append(key.into(), value.into()), KeyValueOut::Ok),
                 _ => {
-                    let found = Some(value.into()).filter(|_| value != "0");
+                    let found = (value != "0").then(|| value.into());
                     (KeyValueOp::Get(key.into()), KeyValueOut::Value(found))
                 }
             };

@@ -18,7 +18,7 @@ pub fn dialect(file: &str, text: &str) -> Option<u8> {
 
     let is_named = [".csv", ".tsv"].iter().any(|end| file.to_ascii_lowercase().ends_with(end));
     let start = &text.as_bytes()[..text.len().min(START)];
-    let scores = [b'|', b',', b';', b'\t'].into_iter().filter(|it| start.contains(it)).map(|it| {
+    let scores = b"|,;\t".iter().copied().filter(|it| start.contains(it)).map(|it| {
         let sample: Vec<Row> = rows(start, it).take(SAMPLE).collect();
         let split = sample.iter().filter(|row| row.width > 1).count();
         ((table::likeness(&sample), split), it)

@@ -60,7 +60,7 @@ pub fn groups(paths: &[&str]) -> Vec<Group> {
             }
             None => groups.push(group),
         }
-        groups[at].files.extend(Some(index).filter(|_| !path.ends_with('/')));
+        groups[at].files.extend((!path.ends_with('/')).then_some(index));
     }
     groups
 }
@@ -69,7 +69,7 @@ pub fn groups(paths: &[&str]) -> Vec<Group> {
 pub fn student_of(path: &str) -> (String, String) {
     let path = path.replace('\\', "/");
     let person = folders_of(&path).map(name_of).filter(|it| is_person_with_id(it)).last();
-    let of_text = Some(name_of(folder_of(&path))).filter(|_| is_online_text(&path));
+    let of_text = is_online_text(&path).then(|| name_of(folder_of(&path)));
     let Group { name, id, .. } = match named_by_platform(&path) {
         Some((_, group)) => group,
         None if let Some(folder) = of_text.or(person) => group("", folder, Owner::Likely),
@@ -100,7 +100,7 @@ impl<'a> Layout<'a> {
         let is_used = |folder: &&str| self.used.contains(folder);
         let below_root =
             || folders_of(path).filter(|it| it.len() > self.root.len()).filter(is_used);
-        let only_student = Some(self.root).filter(|_| self.used.len() == 1);
+        let only_student = (self.used.len() == 1).then_some(self.root);
         let numbered = below_root().chain(only_student).find(|folder| is_numbered(name_of(folder)));
 
         let Some(folder) = numbered.or(below_root().next()) else {

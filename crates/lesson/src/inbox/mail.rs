@@ -5,9 +5,7 @@
 
 use std::borrow::Cow;
 
-use mail_parser::decoders::base64::base64_decode;
-use mail_parser::decoders::quoted_printable::quoted_printable_decode;
-use mail_parser::{HeaderName, MessageParser, MessagePart, MimeHeaders};
+use mail_parser::{Encoding, HeaderName, Message, MessageParser};
 
 use super::identity::{self, Label};
 use super::limits::short;
@@ -54,13 +52,13 @@ impl Mail {
         let part = Part::of(without_envelope(text));
         let mut mail = Mail::default();
         let header = part.parse_header();
-        let from = header.headers.iter().find(|field| field.name == HeaderName::From);
-        if let Some(from) = from.and_then(|field| field.value.as_address()?.first()) {
+        let from = header.headers().all(HeaderName::From).next();
+        if let Some(from) = from.and_then(|field| field.value().as_address()?.first()) {
             let values = [(Label::Name, from.name()), (Label::Mail, from.address())];
             mail.sender = identity::join(values.map(|(label, it)| (label, it.unwrap_or_default())));
         }
         // The link may be the subject, or a line of a note that only looks like a header.
-        let values = header.headers.iter().filter_map(|field| field.value.as_text());
+        let values = header.headers().iter().filter_map(|field| field.value().as_text());
         let values = values.map(Content::of).filter(Content::has_link);
         mail.texts.extend(values.flat_map(Content::into_texts));
 
@@ -97,7 +95,8 @@ impl Mail {
             return Ok(());
         }
 
-        let bytes = self.decode(part.body, header.content_transfer_encoding().unwrap_or_default());
+        let encoding = header.root_part().content_transfer_encoding();
+        let bytes = self.decode(part.body, encoding.unwrap_or_default());
         let name = header.attachment_name().map(short);
         // The mails of a digest have no header that says so.
         let is_mail = (kind == "message" && matches!(subtype, "rfc822" | "global"))
@@ -109,7 +108,7 @@ impl Mail {
             self.texts.extend(Content::of(&decode(Cow::Owned(bytes))).into_texts());
         } else {
             let name = name.unwrap_or_else(|| format!("attachment {}", self.attachments.len() + 1));
-            let is_ornament = kind == "image" && header.content_id().is_some();
+            let is_ornament = kind == "image" && header.root_part().content_id().is_some();
             self.attachments.push(Attachment { name, bytes, is_mail, is_ornament });
         }
         Ok(())
@@ -118,18 +117,18 @@ impl Mail {
     fn decode(&mut self, body: &str, encoding: &str) -> Vec<u8> {
         let body = body.as_bytes();
         match &*encoding.to_ascii_lowercase() {
-            "base64" => base64_decode(body).unwrap_or_else(|| {
-                self.problems.push("the base64 of a part of the mail is damaged".to_string());
-                let lines = body.split(|byte| *byte == b'\n');
-                lines
-                    .flat_map(|line| base64_decode(line).unwrap_or_else(|| line.to_vec()))
-                    .collect()
-            }),
-            // One stray `=` must not spoil the other lines.
-            "quoted-printable" => body
-                .split_inclusive(|byte| *byte == b'\n')
-                .flat_map(|line| quoted_printable_decode(line).unwrap_or_else(|| line.to_vec()))
-                .collect(),
+            "base64" => match Encoding::Base64.decode_checked(body) {
+                (bytes, false) => bytes.into_owned(),
+                (_, true) => {
+                    self.problems.push("the base64 of a part of the mail is damaged".to_string());
+                    let decode = |line: &[u8]| match Encoding::Base64.decode_checked(line) {
+                        (bytes, false) => bytes.into_owned(),
+                        (_, true) => line.to_vec(),
+                    };
+                    body.split(|byte| *byte == b'\n').flat_map(decode).collect()
+                }
+            },
+            "quoted-printable" => Encoding::QuotedPrintable.decode(body).into_owned(),
             _ => body.to_vec(),
         }
     }
@@ -152,11 +151,11 @@ impl<'a> Part<'a> {
         Part { header, body: body.trim_start_matches(['\r', '\n']) }
     }
 
-    fn parse_header(&self) -> MessagePart<'static> {
+    fn parse_header(&self) -> Message<'static> {
         // The parser drops a last field that has no line end.
         let header = format!("{}\n\n", self.header.trim_end());
         let message = MessageParser::new().parse_headers(&header);
-        message.and_then(|message| message.into_owned().parts.pop()).unwrap_or_default()
+        message.map(Message::into_owned).unwrap_or_default()
     }
 
     fn has(&self, names: &[&str]) -> bool {
@@ -244,7 +243,7 @@ fn field_name(line: &str) -> Option<&str> {
 }
 
 /// Returns the line between the parts of a multipart.
-fn delimiter(header: &MessagePart<'_>) -> Option<String> {
+fn delimiter(header: &Message<'_>) -> Option<String> {
     let content_type = header.content_type().filter(|it| it.ctype() == "multipart")?;
     Some(format!("--{}", content_type.attribute("boundary")?))
 }

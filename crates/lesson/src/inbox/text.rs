@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use mail_parser::decoders::charsets::map::charset_decoder;
+use mail_parser::decoders::charsets;
 
 use interleave_scenario::encoding;
 
@@ -38,11 +38,10 @@ pub fn is_utf16(bytes: &[u8]) -> bool {
 
 /// Decodes UTF-8, and takes the bytes that are not from a code page.
 pub fn utf8_or(code_page: &str, bytes: &[u8]) -> String {
-    let decoder = charset_decoder(code_page.as_bytes());
     let mut text = String::with_capacity(bytes.len());
     for chunk in bytes.utf8_chunks() {
         text.push_str(chunk.valid().trim_start_matches('\u{feff}'));
-        text.extend(decoder.map(|decode| decode(chunk.invalid())));
+        charsets::decode_append(code_page.as_bytes(), chunk.invalid(), &mut text);
     }
     text
 }

@@ -88,7 +88,7 @@ impl Lab {
         };
         // The author's captions do not know the user's actions either.
         let is_authored = !source::acted(self.player.session());
-        self.untuned = Some(untuned).filter(|_| is_authored);
+        self.untuned = is_authored.then_some(untuned);
         Ok(Some(opened))
     }
 }

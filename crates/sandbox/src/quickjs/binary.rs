@@ -10,6 +10,8 @@ use xxhash_rust::xxh64::xxh64;
 
 use crate::wasm::{self, Module};
 
+/// Stored code replays with the fuel that this build uses, so another one needs a new `revision` of
+/// every workload.
 const PACKAGE: &str = "quickjs-wasi@3.11.1";
 /// Tells versions apart. Safety does not rest on it: any module is metered and confined.
 const HASH: u64 = 0x798f_7280_1d6e_874e;

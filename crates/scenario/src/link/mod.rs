@@ -583,7 +583,7 @@ fn read_payload(payload: &str) -> Result<Target, LinkError> {
         DecodeError::InvalidByte(..) | DecodeError::InvalidPadding => {
             LinkError::Garbled("it contains an invalid character")
         }
-        DecodeError::InvalidLength(_) | DecodeError::InvalidLastSymbol(..) => LinkError::CutOff,
+        DecodeError::InvalidLength(_) | DecodeError::InvalidLastSymbol { .. } => LinkError::CutOff,
     })?;
     if bytes.is_empty() {
         return Err(LinkError::CutOff);

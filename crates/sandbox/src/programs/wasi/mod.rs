@@ -32,7 +32,8 @@ pub fn is_module(bytes: &[u8]) -> bool {
 
 /// Provides a module under its hash, which it returns. The error says why it cannot be a node.
 pub fn load(bytes: &[u8]) -> Result<String, String> {
-    let hash = format!("sha256:{:x}", Sha256::digest(bytes));
+    let digits = String::from_iter(Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")));
+    let hash = format!("sha256:{digits}");
     if find(&hash).is_none() {
         let module = match bytes {
             _ if !is_module(bytes) => Err("it is no WebAssembly".to_string()),
