@@ -151,11 +151,8 @@ impl<'a> Part<'a> {
         Part { header, body: body.trim_start_matches(['\r', '\n']) }
     }
 
-    fn parse_header(&self) -> Message<'static> {
-        // The parser drops a last field that has no line end.
-        let header = format!("{}\n\n", self.header.trim_end());
-        let message = MessageParser::new().parse_headers(&header);
-        message.map(Message::into_owned).unwrap_or_default()
+    fn parse_header(&self) -> Message<'a> {
+        MessageParser::new().parse_headers(self.header).unwrap_or_default()
     }
 
     fn has(&self, names: &[&str]) -> bool {
