@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock, Mutex};
 
+use harfrust::font::glyph::{GlyphSource, GlyphSourceOrder};
 use harfrust::{Buffer, Font, ShapeOptions, ShaperFont};
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Stretch, Style};
 use resvg::usvg::{self, FontData, FontKey, FontResolver};
@@ -70,12 +71,6 @@ pub fn prepare(drawing: &Drawing) -> Drawing {
 
 /// Returns the letters of a drawing that no font has.
 pub fn missing_letters(drawing: &Drawing) -> impl Iterator<Item = char> {
-    let is_visible = |&letter: &char| !letter.is_whitespace() && !writing::is_zero_width(letter);
-    unknown_letters(drawing).filter(is_visible).filter(|&letter| fallback(letter, false).is_none())
-}
-
-/// Returns the letters of a drawing that the included typeface lacks.
-fn unknown_letters(drawing: &Drawing) -> impl Iterator<Item = char> {
     let mut texts = Vec::new();
     let mut open: Vec<&Element> = drawing.elements.iter().collect();
     while let Some(element) = open.pop() {
@@ -84,7 +79,10 @@ fn unknown_letters(drawing: &Drawing) -> impl Iterator<Item = char> {
             texts.push(text);
         }
     }
-    texts.into_iter().flat_map(|text| text.chars()).filter(|&letter| !text::has_glyph(letter))
+    let is_visible = |letter: char| !letter.is_whitespace() && !writing::is_zero_width(letter);
+    texts.into_iter().flat_map(|text| text.chars()).filter(move |&letter| {
+        is_visible(letter) && !text::has_glyph(letter) && fallback(letter, false).is_none()
+    })
 }
 
 /// Returns the font that has a letter and looks most like the included typeface.
@@ -109,12 +107,16 @@ fn difference(face: &FaceInfo, bold: bool) -> (bool, bool, bool, bool, u16) {
 
 /// Returns true if a font has a letter as shapes. Some emoji fonts have only bitmaps.
 fn can_draw(id: ID, letter: char) -> bool {
+    use GlyphSource::{Cff, Cff2, Colr, Glyf, Varc};
+    const SHAPES: GlyphSourceOrder = GlyphSourceOrder::new(&[Colr, Varc, Glyf, Cff2, Cff]);
+
     // This looks into the file without a copy of it.
     let find =
         |data: &[u8], index| Charmap::new(&FontRef::from_index(data, index).ok()?).map(letter);
     let Some(glyph) = SYSTEM.with_face_data(id, find).flatten() else { return false };
     let has_shape = |font: Font| {
-        font.outline_glyphs().get(glyph).is_some() || font.color_glyphs().get(glyph).is_some()
+        let ink = font.glyph_metrics().with_extents_source_order(SHAPES).extents(glyph);
+        ink.is_some_and(|ink| ink.width != 0.0)
     };
     letter.is_whitespace() || font_of(id).is_some_and(has_shape)
 }
