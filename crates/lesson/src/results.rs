@@ -168,15 +168,15 @@ impl Results {
         let is_known = |version: &Version| {
             !version.tasks.is_empty() && version.fingerprint == self.fingerprint
         };
-        [&present].into_iter().chain(&lesson.shared).any(is_known) || self.has_tasks_of(lesson)
+        [&present].into_iter().chain(&lesson.shared).any(is_known)
+            || self.has_tasks_of(lesson, false)
     }
 
     /// Returns true if they share a task with a lesson. Under another title, one of the two must also
-    /// have all tasks of the other, or their headings, because different lessons may repeat a task.
-    pub(super) fn has_tasks_of(&self, lesson: &Lesson) -> bool {
+    /// have all tasks of the other, because different lessons may repeat a task. With `counts_headings`,
+    /// a task with the same heading will do; the author must then be able to object.
+    pub(super) fn has_tasks_of(&self, lesson: &Lesson, counts_headings: bool) -> bool {
         let (records, tasks) = (&self.records, lesson.version().tasks);
-        // The author of a lesson with a new id has said that it is not a version of another.
-        let counts_headings = !id::is_new(&self.id);
         let is_like = |record: &Record, task: &TaskId| {
             record.task == task.key
                 || counts_headings && record.title == lesson.steps[task.step].title

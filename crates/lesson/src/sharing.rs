@@ -153,9 +153,7 @@ fn predecessors<'a>(
     };
     const BOTH: Sign = |new, old| TITLE(new, old) && CONTENT(new, old);
     const WHOLE: Sign = |new, old| match old.tasks().next() {
-        Some(_) => {
-            Results { id: String::new(), ..Results::new(old).identified(old) }.has_tasks_of(new)
-        }
+        Some(_) => Results::new(old).identified(old).has_tasks_of(new, true),
         None => CONTENT(new, old),
     };
     let signs = earlier.iter().zip(1..).flat_map(|(text, number)| {

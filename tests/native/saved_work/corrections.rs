@@ -128,7 +128,7 @@ fn a_file_without_an_id_can_be_corrected_outside_the_editor() {
         (Document::opened(&corrected, 4).after(&unrelated, &drafts), vec!["A second one"]),
         (Document::opened(&renamed, 4).after(&draft, &drafts), vec!["A second one"]),
         // Another computer knows nothing of the first version.
-        (Document::opened(&renamed, 4).after(&blank, &[]), vec![]),
+        (Document::opened(&corrected, 4).after(&blank, &[]), vec![]),
     ] {
         let (file, second) = share(&mut opened);
         assert_eq!(second.changed, changed);
@@ -294,6 +294,20 @@ fn two_lessons_that_repeat_one_task_stay_apart() {
         assert_eq!(browser.visit(&first).0.score(), 2);
         let (score, remark) = grade(&[second], &[link(&first, "")]).remove(0);
         assert!(score.is_none() && remark.contains("another lesson"), "{remark}");
+    }
+}
+
+#[test]
+fn the_same_headings_do_not_join_lessons_that_were_shared_apart() {
+    let other = edited(&edited(LESSON, "Two leaders", "Friday"), "wait 1s", "wait 2s");
+    let shared = |text| share(&mut Document::opened(text, 1)).1.text;
+    for texts in [[LESSON.to_string(), other.clone()], [shared(LESSON), shared(&other)]] {
+        let (browser, [first, second]) = (Browser::default(), texts.map(|text| lesson(&text)));
+        browser.solve(&first);
+        assert_eq!(browser.visit(&second).0.answered(), 0);
+        browser.tab().delete_work(&second);
+        assert_eq!(browser.visit(&first).0.score(), 2);
+        assert_eq!(grade(&[second], &[link(&first, "")])[0].0, None);
     }
 }
 
