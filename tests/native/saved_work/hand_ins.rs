@@ -76,6 +76,29 @@ fn a_second_hand_in_and_another_name_get_remarks() {
 }
 
 #[test]
+fn the_name_of_a_sender_is_read_in_the_encoding_that_the_mail_declares() {
+    // Encoded by Python's codecs.
+    let senders = [
+        ("李雷", "=?gb2312?B?wO7A1w==?="),
+        ("王喆", "=?GBK?B?zfWGtA==?="),
+        ("刘䶮", "=?gb18030?B?wfX+nw==?="),
+        ("陳怡君", "=?big5?B?s6+pyadn?="),
+        ("山田太郎", "=?Shift_JIS?B?jlKTY5G+mFk=?="),
+        ("山田太郎", "=?ISO-2022-JP?B?GyRCOzNFREJATzobKEI=?="),
+        ("山田太郎", "=?EUC-JP?B?u7PFxMLAz7o=?="),
+        ("김민수", "=?EUC-KR?B?sei5zrz2?="),
+        ("김민수", "=?ks_c_5601-1987?B?sei5zrz2?="),
+        ("Иван", "=?KOI8-R?B?6dfBzg==?="),
+    ];
+    for (name, encoded) in senders {
+        let mail =
+            format!("From: {encoded} <s1@example.org>\nSubject: Sheet 1\n\n{}\n", link(name));
+        let row = ["2".to_string(), String::new(), format!("{name}, s1@example.org")];
+        assert_eq!(grade("two-leaders.md", "-", &mail), [row], "{encoded}");
+    }
+}
+
+#[test]
 fn a_row_without_a_sender_among_others_says_so() {
     let table = format!("Name,Link\nAda,{}\n,{}\n", link("Ada"), link("Bob"));
     let rows = grade("two-leaders.md", "-", &table);
