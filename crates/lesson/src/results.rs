@@ -168,23 +168,18 @@ impl Results {
         let is_known = |version: &Version| {
             !version.tasks.is_empty() && version.fingerprint == self.fingerprint
         };
-        [&present].into_iter().chain(&lesson.shared).any(is_known)
-            || self.has_tasks_of(lesson, false)
+        [&present].into_iter().chain(&lesson.shared).any(is_known) || self.has_tasks_of(lesson)
     }
 
     /// Returns true if they share a task with a lesson. Under another title, one of the two must also
-    /// have all tasks of the other, because different lessons may repeat a task. With `counts_headings`,
-    /// a task with the same heading will do; the author must then be able to object.
-    pub(super) fn has_tasks_of(&self, lesson: &Lesson, counts_headings: bool) -> bool {
+    /// have all tasks of the other, because different lessons may repeat a task.
+    pub(super) fn has_tasks_of(&self, lesson: &Lesson) -> bool {
         let (records, tasks) = (&self.records, lesson.version().tasks);
-        let is_like = |record: &Record, task: &TaskId| {
-            record.task == task.key
-                || counts_headings && record.title == lesson.steps[task.step].title
-        };
-        records.iter().any(|record| tasks.iter().any(|task| record.task == task.key))
+        let is_in_lesson = |record: &Record| tasks.iter().any(|task| record.task == task.key);
+        records.iter().any(is_in_lesson)
             && (self.title == lesson.title
-                || records.iter().all(|record| tasks.iter().any(|task| is_like(record, task)))
-                || tasks.iter().all(|task| records.iter().any(|record| is_like(record, task))))
+                || records.iter().all(is_in_lesson)
+                || tasks.iter().all(|task| records.iter().any(|record| record.task == task.key)))
     }
 
     /// Returns these results for another version of their lesson: see [`Results::carry`].

@@ -153,7 +153,7 @@ fn predecessors<'a>(
     };
     const BOTH: Sign = |new, old| TITLE(new, old) && CONTENT(new, old);
     const WHOLE: Sign = |new, old| match old.tasks().next() {
-        Some(_) => Results::new(old).identified(old).has_tasks_of(new, true),
+        Some(_) => Results::new(old).identified(old).has_tasks_of(new),
         None => CONTENT(new, old),
     };
     let signs = earlier.iter().zip(1..).flat_map(|(text, number)| {

@@ -121,12 +121,11 @@ fn a_file_without_an_id_can_be_corrected_outside_the_editor() {
     let mut draft = Document::opened(LESSON, 2).after(&unrelated, &[]);
     let first = lesson(&share(&mut draft).1.text);
     let corrected = edited(&edited(LESSON, "the followers do", "they do"), "wait 1s", "wait 2s");
-    let renamed = edited(&corrected, "Two leaders", "Split brain");
 
     let (blank, drafts) = (Document::blank(false, 3), [unrelated.clone(), draft.clone()]);
     for (mut opened, changed) in [
         (Document::opened(&corrected, 4).after(&unrelated, &drafts), vec!["A second one"]),
-        (Document::opened(&renamed, 4).after(&draft, &drafts), vec!["A second one"]),
+        (Document::opened(&corrected, 4).after(&draft, &drafts), vec!["A second one"]),
         // Another computer knows nothing of the first version.
         (Document::opened(&corrected, 4).after(&blank, &[]), vec![]),
     ] {
@@ -138,6 +137,13 @@ fn a_file_without_an_id_can_be_corrected_outside_the_editor() {
         assert_eq!((results.score(), reopened), (1, vec![1]));
         assert_eq!(grade(&[lesson(&file)], &[link(&first, "")])[0].0, Some(1));
     }
+
+    let reworded = [WORDING[2], WORDING[5], WORDING[6]];
+    let reworded =
+        reworded.iter().fold(LESSON.into(), |text: String, it| edited(&text, it.0, it.1));
+    let (file, _) = share(&mut Document::opened(&reworded, 4).after(&draft, &drafts));
+    assert_eq!(lesson(&file).id, first.id);
+    assert_eq!(grade(&[lesson(&file)], &[link(&first, "")])[0].0, Some(2));
 }
 
 #[test]
@@ -298,10 +304,16 @@ fn two_lessons_that_repeat_one_task_stay_apart() {
 }
 
 #[test]
-fn the_same_headings_do_not_join_lessons_that_were_shared_apart() {
+fn the_same_headings_do_not_join_two_lessons() {
     let other = edited(&edited(LESSON, "Two leaders", "Friday"), "wait 1s", "wait 2s");
     let shared = |text| share(&mut Document::opened(text, 1)).1.text;
-    for texts in [[LESSON.to_string(), other.clone()], [shared(LESSON), shared(&other)]] {
+    let mut draft = Document::opened(LESSON, 1);
+    let in_one_editor = [
+        share(&mut draft).1.text,
+        share(&mut Document::opened(&other, 2).after(&draft, &[])).1.text,
+    ];
+    let files = [LESSON.to_string(), other.clone()];
+    for texts in [files, [shared(LESSON), shared(&other)], in_one_editor] {
         let (browser, [first, second]) = (Browser::default(), texts.map(|text| lesson(&text)));
         browser.solve(&first);
         assert_eq!(browser.visit(&second).0.answered(), 0);
