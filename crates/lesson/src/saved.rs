@@ -51,6 +51,11 @@ impl Saved {
         &self.latest
     }
 
+    /// The results in each version, the latest first.
+    pub fn versions(&self) -> impl Iterator<Item = &Results> {
+        [&self.latest].into_iter().chain(&self.others)
+    }
+
     /// Takes the results that a version of an own lesson has under another id, unless it has them.
     pub fn adopt(&mut self, id: &str, other: &Results, lesson: &Lesson) {
         let answers = Vec::from_iter(other.records.iter().filter(|record| record.is_answered()));
@@ -133,10 +138,6 @@ impl Saved {
         self.set(lesson, results);
         let is_reopened = |it: &usize| reopened.contains(it) || self.reopened.contains(it);
         self.reopened = lesson.tasks().filter(is_reopened).collect();
-    }
-
-    fn versions(&self) -> impl Iterator<Item = &Results> {
-        [&self.latest].into_iter().chain(&self.others)
     }
 
     fn is_judged(&self, lesson: &Lesson) -> bool {

@@ -90,6 +90,20 @@ fn deleting_results_removes_all_work_in_any_version_and_nothing_else() {
 }
 
 #[test]
+fn the_titles_of_all_versions_with_results_are_known_before_a_deletion() {
+    let with_id = edited(LESSON, "minutes:", "id: sheet\nminutes:");
+    let renamed = |text: &str| edited(text, "Two leaders", "Friday");
+    let changed = edited(&renamed(&with_id), "wait 1s", "wait 2s");
+    for (first, second) in [(LESSON, renamed(LESSON)), (&with_id, changed)] {
+        let (browser, first, second) = (Browser::default(), lesson(first), lesson(&second));
+        browser.solve(&first);
+        assert!(browser.tab().other_titles(&first).is_empty());
+        browser.visit(&second);
+        assert_eq!(browser.tab().other_titles(&second), ["Two leaders"]);
+    }
+}
+
+#[test]
 fn a_stale_tab_does_not_bring_deleted_results_back() {
     let (browser, lesson) = (Browser::default(), lesson(LESSON));
     let stale = browser.solve(&lesson);

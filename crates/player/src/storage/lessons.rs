@@ -110,7 +110,9 @@ impl Keeper {
 
     /// The titles under which the reader has results in other versions of a lesson.
     pub fn other_titles(&self, lesson: &Lesson) -> Vec<String> {
-        let titles = self.relatives(lesson).into_iter().map(|(_, results)| results.title);
+        let read = |id: &String| Saved::from_json(&self.read(&key(RESULTS, id))?);
+        let saved = Vec::from_iter(self.ids(lesson).iter().filter_map(read));
+        let titles = saved.iter().flat_map(Saved::versions).map(|results| results.title.clone());
         Vec::from_iter(BTreeSet::from_iter(titles.filter(|title| *title != lesson.title)))
     }
 
