@@ -7,12 +7,12 @@ use crate::homework::perfect;
 use crate::scenario_cli::{interleave_with, out};
 
 /// Grades a file of `tests/data/homework`, or else a text. Returns score, remark and identity.
-fn grade(lesson: &str, file: &str, text: &str) -> Vec<[String; 3]> {
+fn grade(lesson: &str, file: &str, text: impl AsRef<[u8]>) -> Vec<[String; 3]> {
     let path = |name: &str| match name.contains('.') {
         true => format!("{}/tests/data/homework/{name}", env!("CARGO_MANIFEST_DIR")),
         false => name.to_string(),
     };
-    let table = out(&interleave_with(&["grade", &path(lesson), &path(file)], text.as_bytes()));
+    let table = out(&interleave_with(&["grade", &path(lesson), &path(file)], text.as_ref()));
     let mut reader = csv::Reader::from_reader(table.trim_start_matches('\u{feff}').as_bytes());
     let headers = reader.headers().expect("a header").clone();
     let columns =
@@ -69,7 +69,7 @@ fn a_second_hand_in_and_another_name_get_remarks() {
             link(name)
         )
     };
-    let rows = grade("two-leaders.md", "-", &mails.map(mail).concat());
+    let rows = grade("two-leaders.md", "-", mails.map(mail).concat());
     let (twice, other) =
         ("the same sender is in 2 rows", "the link is signed with another name, “Carol Reed”");
     assert_eq!(Vec::from_iter(rows.iter().map(|row| &row[1])), [twice, twice, other, ""]);
@@ -94,21 +94,43 @@ fn the_name_of_a_sender_is_read_in_the_encoding_that_the_mail_declares() {
         let mail =
             format!("From: {encoded} <s1@example.org>\nSubject: Sheet 1\n\n{}\n", link(name));
         let row = ["2".to_string(), String::new(), format!("{name}, s1@example.org")];
-        assert_eq!(grade("two-leaders.md", "-", &mail), [row], "{encoded}");
+        assert_eq!(grade("two-leaders.md", "-", mail), [row], "{encoded}");
+    }
+}
+
+#[test]
+fn a_name_in_an_undeclared_or_unknown_encoding_gets_a_remark() {
+    let unknown = "the sender’s name is in an unknown encoding";
+    let guessed = "the identity is not in UTF-8, and is read as Windows-1252";
+    let senders: [(&[u8], &str, &str); 7] = [
+        (b"=?x-unknown?B?wO7A1w==?=", "", unknown),
+        (b"=?iso-2022-kr?B?GyQpQw5ATDwtPywP?=", "", unknown),
+        (b"\x1b$B;3EDB@O:\x1b(B", "", unknown),
+        (b"\x1b$B<D\"<\x1b(B", "", unknown),
+        (b"Zo\xeb", "Zoë, ", guessed),
+        // The body of these mails is not UTF-8 either, which says nothing about a declared name.
+        (b"=?iso-8859-1?Q?Zo=EB?=", "Zoë, ", ""),
+        (b"Zoe", "Zoe, ", ""),
+    ];
+    for (encoded, name, remark) in senders {
+        let rest = format!(" <s1@example.org>\nSubject: Sheet 1\n\n{}\n", link("Zoë"));
+        let mail = [b"From: ", encoded, rest.as_bytes(), b"Gr\xfc\xdfe\n"].concat();
+        let row = ["2".to_string(), remark.to_string(), format!("{name}s1@example.org")];
+        assert_eq!(grade("two-leaders.md", "-", mail), [row], "{}", encoded.escape_ascii());
     }
 }
 
 #[test]
 fn a_row_without_a_sender_among_others_says_so() {
     let table = format!("Name,Link\nAda,{}\n,{}\n", link("Ada"), link("Bob"));
-    let rows = grade("two-leaders.md", "-", &table);
+    let rows = grade("two-leaders.md", "-", table);
     assert_eq!(Vec::from_iter(rows.iter().map(|row| &row[1])), ["", "the sender is unknown"]);
 }
 
 #[test]
 fn the_number_of_an_anonymous_response_is_no_identity() {
     let table = format!("ID;Email;Name;Your link\n1;anonymous;;{}\n", link("Ada"));
-    let [[score, remark, identity]] = &grade("two-leaders.md", "-", &table)[..] else {
+    let [[score, remark, identity]] = &grade("two-leaders.md", "-", table)[..] else {
         panic!("expected one row");
     };
     assert_eq!(

@@ -85,6 +85,8 @@ fn is_other_name(signature: &str, identity: &str) -> bool {
         && !signed.iter().all(is_known)
         && (mail.is_empty() || !signature.contains(mail))
         && ![&name, &account].iter().any(|words| is_made_of(&words.concat(), &signed))
+        // Korean names are signed as one word, and mail programs put the family name last.
+        && String::from_iter(name.iter().rev().copied()) != signed.concat()
 }
 
 /// An id or a nickname, such as `s1234567` or `coolcat99`, has no name to compare.
@@ -152,6 +154,8 @@ mod tests {
             ("Jan Lukasiewicz", "Jan Łukasiewicz_7"),
             ("jean dalembert", "Jean d’Alembert_7"),
             ("Andrei Markov", "Андрей Марков_7"),
+            ("김민수", "민수 김, s1@example.org"),
+            ("山田太郎", "太郎 山田, s1@example.org"),
         ] {
             assert!(!is_other_name(signature, identity), "{signature}: {identity}");
         }
@@ -165,6 +169,7 @@ mod tests {
             ("Byron Lovelace", "Lovelace, Ada"),
             ("Ann", "Joanna Smith"),
             ("Alina", "Li Na_15"),
+            ("박민수", "민수 김, s1@example.org"),
             ("B. Lovelace", "lovelaceada_101"),
             ("Ada Lovelace", "bob@example.org"),
             ("Example", "bob@example.org"),

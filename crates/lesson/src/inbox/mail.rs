@@ -32,9 +32,22 @@ const VISIBLE_FIELDS: [&str; 5] = ["subject", "to", "date", "sent", "cc"];
 #[derive(Default)]
 pub struct Mail {
     pub sender: String,
+    pub name_encoding: NameEncoding,
     pub texts: Vec<String>,
     pub attachments: Vec<Attachment>,
     pub problems: Vec<String>,
+}
+
+/// How the name of a sender is written.
+#[derive(Clone, Copy, Default)]
+pub enum NameEncoding {
+    /// In ASCII, or in an encoding that the field declares.
+    #[default]
+    Known,
+    /// In the encoding of the file.
+    OfFile,
+    /// The name cannot be read, so the sender is only an address.
+    Unknown,
 }
 
 pub struct Attachment {
@@ -52,11 +65,7 @@ impl Mail {
         let part = Part::of(without_envelope(text));
         let mut mail = Mail::default();
         let header = part.parse_header();
-        let from = header.headers().all(HeaderName::From).next();
-        if let Some(from) = from.and_then(|field| field.value().as_address()?.first()) {
-            let values = [(Label::Name, from.name()), (Label::Mail, from.address())];
-            mail.sender = identity::join(values.map(|(label, it)| (label, it.unwrap_or_default())));
-        }
+        (mail.sender, mail.name_encoding) = sender(&header).unwrap_or_default();
         // The link may be the subject, or a line of a note that only looks like a header.
         let values = header.headers().iter().filter_map(|field| field.value().as_text());
         let values = values.map(Content::of).filter(Content::has_link);
@@ -132,6 +141,25 @@ impl Mail {
             _ => body.to_vec(),
         }
     }
+}
+
+fn sender(header: &Message<'_>) -> Option<(String, NameEncoding)> {
+    const ESCAPE: char = '\u{1b}';
+
+    let field = header.headers().all(HeaderName::From).next()?;
+    let raw = String::from_utf8_lossy(field.raw_value());
+    let from = field.value().as_address()?.first()?;
+    let (name, address) = (from.name().unwrap_or_default(), from.address().unwrap_or_default());
+    let (name, address, encoding) = if raw.contains(ESCAPE) {
+        // Undeclared ISO-2022 is full of punctuation, which misleads the parser.
+        let last = raw.rsplit_once('<').and_then(|(_, rest)| rest.split('>').next());
+        ("", last.unwrap_or(address), NameEncoding::Unknown)
+    } else if name.contains(char::REPLACEMENT_CHARACTER) {
+        ("", address, NameEncoding::Unknown)
+    } else {
+        (name, address, if raw.is_ascii() { NameEncoding::Known } else { NameEncoding::OfFile })
+    };
+    Some((identity::join([(Label::Name, name), (Label::Mail, address)]), encoding))
 }
 
 /// A mail, or one of its parts.

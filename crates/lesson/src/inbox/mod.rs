@@ -32,7 +32,8 @@ use self::delivery::{Deliveries, Senders, one, senders};
 use self::layout::{Group, Owner};
 pub use self::limits::FILE_MAX;
 use self::limits::{Budget, too_large};
-use self::mail::Mail;
+use self::mail::{Mail, NameEncoding};
+use self::text::GUESS;
 
 #[doc(hidden)]
 pub use self::{
@@ -70,7 +71,7 @@ fn read<'a>(file: &str, bytes: Cow<'a, [u8]>, budget: &Budget) -> Deliveries<'a>
         return unread(file, "the file is empty");
     }
     if mail::begins_with_mail(&text) {
-        return read_mailbox(file, text, budget);
+        return read_mailbox(file, text, is_guessed, budget);
     }
     let (data, prose) = fenced::data_in(&text).unzip();
     let text = data.map_or(text, Cow::Owned);
@@ -80,14 +81,12 @@ fn read<'a>(file: &str, bytes: Cow<'a, [u8]>, budget: &Budget) -> Deliveries<'a>
     } else if let Some(dialect) = delimited::dialect(file, &text) {
         delimited::read(file, text, dialect, budget)
     } else if mail::has_mail(&text) {
-        return read_mailbox(file, text, budget);
+        return read_mailbox(file, text, is_guessed, budget);
     } else {
         document::read(file, &text, budget)
     };
     let deliveries = deliveries.chain(prose);
-    Box::new(
-        deliveries.map(move |it| if is_guessed { it.guessed_from("Windows-1252") } else { it }),
-    )
+    Box::new(deliveries.map(move |it| if is_guessed { it.guessed_from(GUESS) } else { it }))
 }
 
 fn unread<'a>(file: &str, why: impl Into<String>) -> Deliveries<'a> {
@@ -155,7 +154,12 @@ fn read_group<'a>(
     }
 }
 
-fn read_mailbox<'a>(file: &str, text: Cow<'a, str>, budget: &Budget) -> Deliveries<'a> {
+fn read_mailbox<'a>(
+    file: &str,
+    text: Cow<'a, str>,
+    is_guessed: bool,
+    budget: &Budget,
+) -> Deliveries<'a> {
     let (file, budget) = (file.to_string(), budget.clone());
     let (mut start, mut number) = (0, 0);
     let mails = std::iter::from_fn(move || {
@@ -169,15 +173,22 @@ fn read_mailbox<'a>(file: &str, text: Cow<'a, str>, budget: &Budget) -> Deliveri
         number += 1;
         let is_alone = number == 1 && start == text.len();
         let file = if is_alone { file.clone() } else { format!("{file}, mail {number}") };
-        Some(read_mail(&file, Mail::parse(first), &budget))
+        Some(read_mail(&file, Mail::parse(first), is_guessed, &budget))
     });
     Box::new(mails.flatten())
 }
 
 /// Returns the mail with its attachments, and then what it passes on from others.
-fn read_mail<'a>(file: &str, mail: Mail, budget: &Budget) -> Deliveries<'a> {
-    let Mail { sender, texts, attachments, problems } = mail;
+fn read_mail<'a>(file: &str, mail: Mail, is_guessed: bool, budget: &Budget) -> Deliveries<'a> {
+    let Mail { sender, name_encoding, texts, attachments, problems } = mail;
     let mut own = Delivery { identity: sender.clone(), texts, problems, ..Delivery::at(file) };
+    match name_encoding {
+        NameEncoding::OfFile if is_guessed => own = own.guessed_from(GUESS),
+        NameEncoding::Unknown => {
+            own.doubts.push("the sender’s name is in an unknown encoding".into())
+        }
+        NameEncoding::OfFile | NameEncoding::Known => {}
+    }
     let mut passed_on: Vec<Deliveries<'a>> = Vec::new();
     for attachment in attachments {
         let file = format!("{file}/{}", attachment.name);

@@ -6,8 +6,11 @@ use mail_parser::decoders::charsets;
 
 use interleave_scenario::encoding;
 
-/// Decodes UTF-8 or UTF-16, and takes other bytes as Windows-1252, which extends Latin-1. The mails
-/// of one mailbox may differ in that.
+/// The encoding of bytes that are neither UTF-8 nor UTF-16. It extends Latin-1.
+pub const GUESS: &str = "Windows-1252";
+
+/// Decodes UTF-8 or UTF-16, and takes other bytes as [`GUESS`]. The mails of one mailbox may differ
+/// in that.
 pub fn decode(bytes: Cow<'_, [u8]>) -> Cow<'_, str> {
     let text = match bytes {
         Cow::Borrowed(bytes) => decode_slice(bytes),
@@ -22,7 +25,7 @@ pub fn decode(bytes: Cow<'_, [u8]>) -> Cow<'_, str> {
 fn decode_slice(bytes: &[u8]) -> Cow<'_, str> {
     encoding::decode(bytes).unwrap_or_else(|_| match is_utf16(bytes) {
         true => encoding::decode_lossy(bytes),
-        false => Cow::Owned(utf8_or("windows-1252", bytes)),
+        false => Cow::Owned(utf8_or(GUESS, bytes)),
     })
 }
 
