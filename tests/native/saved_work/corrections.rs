@@ -141,9 +141,11 @@ fn a_file_without_an_id_can_be_corrected_outside_the_editor() {
     let reworded = [WORDING[2], WORDING[5], WORDING[6]];
     let reworded =
         reworded.iter().fold(LESSON.into(), |text: String, it| edited(&text, it.0, it.1));
-    let (file, _) = share(&mut Document::opened(&reworded, 4).after(&draft, &drafts));
-    assert_eq!(lesson(&file).id, first.id);
-    assert_eq!(grade(&[lesson(&file)], &[link(&first, "")])[0].0, Some(2));
+    for present in [&draft, &unrelated, &blank] {
+        let (file, _) = share(&mut Document::opened(&reworded, 4).after(present, &drafts));
+        assert_eq!(lesson(&file).id, first.id);
+        assert_eq!(grade(&[lesson(&file)], &[link(&first, "")])[0].0, Some(2));
+    }
 }
 
 #[test]
@@ -310,7 +312,7 @@ fn the_same_headings_do_not_join_two_lessons() {
     let mut draft = Document::opened(LESSON, 1);
     let in_one_editor = [
         share(&mut draft).1.text,
-        share(&mut Document::opened(&other, 2).after(&draft, &[])).1.text,
+        share(&mut Document::opened(&other, 2).after(&draft, std::slice::from_ref(&draft))).1.text,
     ];
     let files = [LESSON.to_string(), other.clone()];
     for texts in [files, [shared(LESSON), shared(&other)], in_one_editor] {

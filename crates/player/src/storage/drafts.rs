@@ -24,8 +24,8 @@ impl Document {
     }
 
     /// The same opened draft, as a possible correction that was made outside the editor: of the latest
-    /// of some `drafts` that has its title, or else of the `present` one.
-    pub fn after(mut self, present: &Document, drafts: &[Document]) -> Document {
+    /// of some `drafts` that has its title, or else its tasks, or else of the `present` one.
+    pub fn after(&self, present: &Document, drafts: &[Document]) -> Document {
         let may_be_shared = |it: &&Document| it.kind == self.kind && !it.earlier.is_empty();
         // A lesson that was begun in the editor has its id in the files that come from there.
         let may_be_renamed = |it: &&Document| {
@@ -34,11 +34,19 @@ impl Document {
             !sharing::ids_in(&it.identified()).iter().any(is_new)
         };
         let namesakes = drafts.iter().filter(|it| it.title == self.title);
-        let mut all = namesakes.chain([present].into_iter().filter(may_be_renamed));
-        if let Some(last) = all.find(may_be_shared) {
-            self.earlier.splice(..0, last.offered().earlier);
-        }
-        self
+        let has_its_lessons = |it: &&Document| {
+            let [own, theirs] =
+                [&self.continuing(it), it].map(|it| sharing::ids_in(&it.identified()));
+            !own.is_empty() && own.iter().all(|id| theirs.contains(id))
+        };
+        let renamed = drafts.iter().filter(may_be_shared).filter(has_its_lessons).chain([present]);
+        let last = namesakes.chain(renamed.filter(may_be_renamed)).find(may_be_shared);
+        last.map_or_else(|| self.clone(), |last| self.continuing(last))
+    }
+
+    fn continuing(&self, last: &Document) -> Document {
+        let earlier = [last.offered().earlier, self.earlier.clone()].concat();
+        Document { earlier, ..self.clone() }
     }
 
     /// The lesson that this one corrects, if that had another title.
