@@ -118,6 +118,8 @@ fn a_name_in_an_undeclared_or_unknown_encoding_gets_a_remark() {
         let row = ["2".to_string(), remark.to_string(), format!("{name}s1@example.org")];
         assert_eq!(grade("two-leaders.md", "-", mail), [row], "{}", encoded.escape_ascii());
     }
+    let mail = format!("From: s1@example.org (\x1b$B<B\x1b(B)\nSubject: 1\n\n{}\n", link("Zoë"));
+    assert_eq!(grade("two-leaders.md", "-", mail), [["2", unknown, "s1@example.org"]]);
 }
 
 #[test]

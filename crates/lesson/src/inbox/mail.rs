@@ -150,15 +150,14 @@ fn sender(header: &Message<'_>) -> Option<(String, NameEncoding)> {
     let raw = String::from_utf8_lossy(field.raw_value());
     let from = field.value().as_address()?.first()?;
     let (name, address) = (from.name().unwrap_or_default(), from.address().unwrap_or_default());
-    let (name, address, encoding) = if raw.contains(ESCAPE) {
-        // Undeclared ISO-2022 is full of punctuation, which misleads the parser.
+    if raw.contains(ESCAPE) || name.contains(char::REPLACEMENT_CHARACTER) {
+        // The bytes of such a name may look like punctuation, which misleads the parser.
         let last = raw.rsplit_once('<').and_then(|(_, rest)| rest.split('>').next());
-        ("", last.unwrap_or(address), NameEncoding::Unknown)
-    } else if name.contains(char::REPLACEMENT_CHARACTER) {
-        ("", address, NameEncoding::Unknown)
-    } else {
-        (name, address, if raw.is_ascii() { NameEncoding::Known } else { NameEncoding::OfFile })
-    };
+        let mut addresses = last.into_iter().chain([address]);
+        let address = addresses.find(|it| it.contains('@') && !it.contains(ESCAPE));
+        return Some((identity::join(address.map(|it| (Label::Mail, it))), NameEncoding::Unknown));
+    }
+    let encoding = if raw.is_ascii() { NameEncoding::Known } else { NameEncoding::OfFile };
     Some((identity::join([(Label::Name, name), (Label::Mail, address)]), encoding))
 }
 
