@@ -78,7 +78,14 @@ impl StudentCopy {
 pub fn identified(text: &str, earlier: &[String], seed: u64) -> String {
     let mut parts = Parts::of(text);
     let mut lessons = parts.lessons();
-    let before = Vec::from_iter(earlier.iter().map(|text| lessons_in(text)));
+    let mut before = Vec::from_iter(earlier.iter().map(|text| lessons_in(text)));
+    // If the last text corrects an earlier one, then so do the edits of it.
+    if let ([_, .., last], [.., opened]) = (earlier, &mut before[..])
+        && last != text
+    {
+        let pairs = opened.iter_mut().zip(lessons_in(&identified(last, earlier, seed)));
+        pairs.filter(|(it, named)| it.id != named.id).for_each(|(it, named)| *it = named);
+    }
     let mut taken = Vec::from_iter(before.iter().flatten().map(|lesson| lesson.id.clone()));
     let predecessors = predecessors(&lessons, &before);
 

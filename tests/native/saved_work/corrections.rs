@@ -145,6 +145,12 @@ fn a_file_without_an_id_can_be_corrected_outside_the_editor() {
         let (file, _) = share(&mut Document::opened(&reworded, 4).after(present, &drafts));
         assert_eq!(lesson(&file).id, first.id);
         assert_eq!(grade(&[lesson(&file)], &[link(&first, "")])[0].0, Some(2));
+
+        // A task is changed in the editor before the opened file is shared.
+        let opened = Document::opened(&reworded, 4).after(present, &drafts);
+        let (file, copy) = share(&mut opened.edited(&edited(&reworded, "wait 1s", "wait 2s")));
+        assert_eq!(copy.changed, ["A second one"]);
+        assert_eq!(grade(&[lesson(&file)], &[link(&first, "")])[0].0, Some(1));
     }
 }
 
