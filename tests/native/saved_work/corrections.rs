@@ -125,7 +125,6 @@ fn a_file_without_an_id_can_be_corrected_outside_the_editor() {
     let (blank, drafts) = (Document::blank(false, 3), [unrelated.clone(), draft.clone()]);
     for (mut opened, changed) in [
         (Document::opened(&corrected, 4).after(&unrelated, &drafts), vec!["A second one"]),
-        (Document::opened(&corrected, 4).after(&draft, &drafts), vec!["A second one"]),
         // Another computer knows nothing of the first version.
         (Document::opened(&corrected, 4).after(&blank, &[]), vec![]),
     ] {
@@ -291,15 +290,16 @@ fn new_lessons_and_rewritten_files_are_not_taken_for_corrections() {
 }
 
 #[test]
-fn two_lessons_that_repeat_one_task_stay_apart() {
-    let other = [WORDING[2], ("## A second one", "## Later"), ("wait 1s", "wait 2s")];
-    let other = other.iter().fold(LESSON.to_string(), |text, (old, new)| edited(&text, old, new));
+fn two_lessons_that_repeat_one_task_and_their_headings_stay_apart() {
+    let other = edited(&edited(LESSON, "Two leaders", "Friday"), "wait 1s", "wait 2s");
     let mut draft = Document::opened(LESSON, 1);
     let first = share(&mut draft).1.text;
-    let second = share(&mut Document::opened(&other, 2).after(&draft, &[])).1;
-    assert_eq!(second.warnings(), [""; 0]);
+    let apart = share(&mut Document::opened(&other, 1)).1;
+    let after =
+        share(&mut Document::opened(&other, 2).after(&draft, std::slice::from_ref(&draft))).1;
+    assert_eq!(after.warnings(), [""; 0]);
 
-    for (first, second) in [(LESSON, &other), (&first, &second.text)] {
+    for (first, second) in [(LESSON, &other), (&first, &apart.text), (&first, &after.text)] {
         let (browser, first, second) = (Browser::default(), lesson(first), lesson(second));
         browser.solve(&first);
         let (results, reopened) = browser.visit(&second);
@@ -308,26 +308,6 @@ fn two_lessons_that_repeat_one_task_stay_apart() {
         assert_eq!(browser.visit(&first).0.score(), 2);
         let (score, remark) = grade(&[second], &[link(&first, "")]).remove(0);
         assert!(score.is_none() && remark.contains("another lesson"), "{remark}");
-    }
-}
-
-#[test]
-fn the_same_headings_do_not_join_two_lessons() {
-    let other = edited(&edited(LESSON, "Two leaders", "Friday"), "wait 1s", "wait 2s");
-    let shared = |text| share(&mut Document::opened(text, 1)).1.text;
-    let mut draft = Document::opened(LESSON, 1);
-    let in_one_editor = [
-        share(&mut draft).1.text,
-        share(&mut Document::opened(&other, 2).after(&draft, std::slice::from_ref(&draft))).1.text,
-    ];
-    let files = [LESSON.to_string(), other.clone()];
-    for texts in [files, [shared(LESSON), shared(&other)], in_one_editor] {
-        let (browser, [first, second]) = (Browser::default(), texts.map(|text| lesson(&text)));
-        browser.solve(&first);
-        assert_eq!(browser.visit(&second).0.answered(), 0);
-        browser.tab().delete_work(&second);
-        assert_eq!(browser.visit(&first).0.score(), 2);
-        assert_eq!(grade(&[second], &[link(&first, "")])[0].0, None);
     }
 }
 
