@@ -102,13 +102,15 @@ fn the_name_of_a_sender_is_read_in_the_encoding_that_the_mail_declares() {
 fn a_name_in_an_undeclared_or_unknown_encoding_gets_a_remark() {
     let unknown = "the sender’s name is in an unknown encoding";
     let guessed = "the identity is not in UTF-8, and is read as Windows-1252";
-    let senders: [(&[u8], &str, &str); 7] = [
+    let senders: [(&[u8], &str, &str); 9] = [
         (b"=?x-unknown?B?wO7A1w==?=", "", unknown),
         (b"=?iso-2022-kr?B?GyQpQw5ATDwtPywP?=", "", unknown),
         (b"\x1b$B;3EDB@O:\x1b(B", "", unknown),
         (b"\x1b$B<D\"<\x1b(B", "", unknown),
         (b"Zo\xeb", "Zoë, ", guessed),
-        // The body of these mails is not UTF-8 either, which says nothing about a declared name.
+        // The body of these mails is not UTF-8 either, which says nothing about the name.
+        (b"Zo\xc3\xab", "Zoë, ", ""),
+        (b"\n Zo\xc3\xab", "Zoë, ", ""),
         (b"=?iso-8859-1?Q?Zo=EB?=", "Zoë, ", ""),
         (b"Zoe", "Zoe, ", ""),
     ];
@@ -120,6 +122,29 @@ fn a_name_in_an_undeclared_or_unknown_encoding_gets_a_remark() {
     }
     let mail = format!("From: s1@example.org (\x1b$B<B\x1b(B)\nSubject: 1\n\n{}\n", link("Zoë"));
     assert_eq!(grade("two-leaders.md", "-", mail), [["2", unknown, "s1@example.org"]]);
+}
+
+#[test]
+fn each_sender_of_a_mailbox_has_their_own_encoding() {
+    let mail = |name: &[u8], number: u8| {
+        let rest = format!(" <s{number}@example.org>\nMIME-Version: 1.0\n\n{}\n", link("Zoë"));
+        [b"Subject: \xdcbung\nFrom: ", name, rest.as_bytes(), b"Zo\xeb\n\n"].concat()
+    };
+    let forward = b"From: tutor@example.org\nContent-Type: message/rfc822\n\n";
+    let forwarded = [forward, &mail(b"Zo\xeb", 3)[..]].concat();
+    let mails = [mail("Zoë".as_bytes(), 1), mail(b"Zo\xeb", 2), forwarded];
+    let mailbox = mails.map(|mail| [b"From - Mon Jan  4 2027\n", &mail[..]].concat()).concat();
+
+    let rows = grade("two-leaders.md", "-", mailbox);
+    let senders = rows.iter().map(|row| (&*row[2], row[1].contains("Windows-1252")));
+    assert_eq!(
+        Vec::from_iter(senders),
+        [
+            ("Zoë, s1@example.org", false),
+            ("Zoë, s2@example.org", true),
+            ("Zoë, s3@example.org", true)
+        ]
+    );
 }
 
 #[test]

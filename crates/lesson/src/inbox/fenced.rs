@@ -21,6 +21,6 @@ pub fn data_in(text: &str) -> Option<(String, String)> {
         inside.push('\n');
     }
     let is_data = |text: &str| json::is_json(text) || delimited::dialect("", text).is_some();
-    let is_wrapped = is_data(&inside) && !is_data(&outside) && !mail::has_mail(&outside);
+    let is_wrapped = is_data(&inside) && !is_data(&outside) && !mail::has_mail(outside.as_bytes());
     (is_wrapped && has_link(&mend(inside.clone()))).then_some((inside, outside))
 }

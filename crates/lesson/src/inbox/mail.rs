@@ -1,7 +1,8 @@
 //! Splits mailboxes into mails, and mails into their texts and attachments.
 //!
 //! `mail_parser` reads the headers and undoes the encodings. The walk through the parts is here,
-//! because its own has no limit on their number or their nesting.
+//! because its own has no limit on their number or their nesting. It works on bytes, because each
+//! field and each part may have its own encoding.
 
 use std::borrow::Cow;
 
@@ -10,7 +11,7 @@ use mail_parser::{Encoding, HeaderName, Message, MessageParser};
 use super::identity::{self, Label};
 use super::limits::short;
 use super::markup::Content;
-use super::text::{decode, has_link};
+use super::text::{decode, has_link, is_guessed, normalize};
 
 /// The maximum number of parts of a mail.
 pub const PARTS_MAX: usize = 10_000;
@@ -41,11 +42,11 @@ pub struct Mail {
 /// How the name of a sender is written.
 #[derive(Clone, Copy, Default)]
 pub enum NameEncoding {
-    /// In ASCII, or in an encoding that the field declares.
+    /// In UTF-8, or in an encoding that the field declares.
     #[default]
     Known,
-    /// In the encoding of the file.
-    OfFile,
+    /// In an encoding that the field does not declare.
+    Guessed,
     /// The name cannot be read, so the sender is only an address.
     Unknown,
 }
@@ -61,11 +62,11 @@ pub struct Attachment {
 
 impl Mail {
     /// Reads one mail, which may begin with the `From ` line of a mailbox.
-    pub fn parse(text: &str) -> Mail {
+    pub fn parse(text: &[u8]) -> Mail {
         let part = Part::of(without_envelope(text));
         let mut mail = Mail::default();
         let header = part.parse_header();
-        (mail.sender, mail.name_encoding) = sender(&header).unwrap_or_default();
+        (mail.sender, mail.name_encoding) = sender(&header, part.raw_header).unwrap_or_default();
         // The link may be the subject, or a line of a note that only looks like a header.
         let values = header.headers().iter().filter_map(|field| field.value().as_text());
         let values = values.map(Content::of).filter(Content::has_link);
@@ -96,7 +97,8 @@ impl Mail {
                 .push("the mail is encrypted; save its text from your mail program".into());
             return Ok(());
         }
-        if let Some(delimiter) = delimiter(&header).filter(|it| part.body.contains(it.as_str())) {
+        let is_used = |it: &String| lines(part.body).any(|line| line.1.starts_with(it.as_bytes()));
+        if let Some(delimiter) = delimiter(&header).filter(is_used) {
             return parts(part.body, &delimiter)
                 .try_for_each(|it| self.add(&Part::of(it), depth + 1, count));
         }
@@ -114,7 +116,7 @@ impl Mail {
         let is_text =
             kind == "multipart" || (kind == "text" && matches!(subtype, "plain" | "html"));
         if is_text && name.is_none() && !is_mail {
-            self.texts.extend(Content::of(&decode(Cow::Owned(bytes))).into_texts());
+            self.texts.extend(Content::of(&decode(normalize(Cow::Owned(bytes)))).into_texts());
         } else {
             let name = name.unwrap_or_else(|| format!("attachment {}", self.attachments.len() + 1));
             let is_ornament = kind == "image" && header.root_part().content_id().is_some();
@@ -123,8 +125,7 @@ impl Mail {
         Ok(())
     }
 
-    fn decode(&mut self, body: &str, encoding: &str) -> Vec<u8> {
-        let body = body.as_bytes();
+    fn decode(&mut self, body: &[u8], encoding: &str) -> Vec<u8> {
         match &*encoding.to_ascii_lowercase() {
             "base64" => match Encoding::Base64.decode_checked(body) {
                 (bytes, false) => bytes.into_owned(),
@@ -143,7 +144,8 @@ impl Mail {
     }
 }
 
-fn sender(header: &Message<'_>) -> Option<(String, NameEncoding)> {
+/// Reads the sender in a decoded header, and the encoding in the bytes of that header.
+fn sender(header: &Message<'_>, raw_header: &[u8]) -> Option<(String, NameEncoding)> {
     const ESCAPE: char = '\u{1b}';
 
     let field = header.headers().all(HeaderName::From).next()?;
@@ -157,33 +159,40 @@ fn sender(header: &Message<'_>) -> Option<(String, NameEncoding)> {
         let address = addresses.find(|it| it.contains('@') && !it.contains(ESCAPE));
         return Some((identity::join(address.map(|it| (Label::Mail, it))), NameEncoding::Unknown));
     }
-    let encoding = if raw.is_ascii() { NameEncoding::Known } else { NameEncoding::OfFile };
+    let undecoded = MessageParser::new().parse_headers(raw_header).unwrap_or_default();
+    let encoding = match undecoded.headers().all(HeaderName::From).next() {
+        Some(field) if is_guessed(field.raw_value()) => NameEncoding::Guessed,
+        _ => NameEncoding::Known,
+    };
     Some((identity::join([(Label::Name, name), (Label::Mail, address)]), encoding))
 }
 
 /// A mail, or one of its parts.
 struct Part<'a> {
-    header: &'a str,
-    body: &'a str,
+    raw_header: &'a [u8],
+    header: Cow<'a, str>,
+    body: &'a [u8],
 }
 
 impl<'a> Part<'a> {
     /// The header ends at the first line that is no field, so an empty line may be missing.
-    fn of(text: &'a str) -> Self {
+    fn of(text: &'a [u8]) -> Self {
         let lines = lines(text).take(HEADER_LINES_MAX).take_while(|(at, line)| {
-            let is_folded = *at > 0 && line.starts_with([' ', '\t']) && !line.trim().is_empty();
+            let is_folded =
+                *at > 0 && matches!(line, [b' ' | b'\t', ..]) && !line.trim_ascii().is_empty();
             is_folded || field_name(line).is_some()
         });
         let (header, body) = text.split_at(lines.last().map_or(0, |(at, line)| at + line.len()));
-        Part { header, body: body.trim_start_matches(['\r', '\n']) }
+        let gap = body.iter().take_while(|byte| matches!(byte, b'\r' | b'\n')).count();
+        Part { raw_header: header, header: decode(header), body: &body[gap..] }
     }
 
-    fn parse_header(&self) -> Message<'a> {
-        MessageParser::new().parse_headers(self.header).unwrap_or_default()
+    fn parse_header(&self) -> Message<'_> {
+        MessageParser::new().parse_headers(&*self.header).unwrap_or_default()
     }
 
     fn has(&self, names: &[&str]) -> bool {
-        let mut found = self.header.lines().filter_map(field_name);
+        let mut found = lines(self.raw_header).filter_map(|(_, line)| field_name(line));
         found.any(|found| names.iter().any(|name| name.eq_ignore_ascii_case(found)))
     }
 
@@ -197,12 +206,12 @@ impl<'a> Part<'a> {
 }
 
 /// Returns true if a text begins with the header of a mail.
-pub fn begins_with_mail(text: &str) -> bool {
-    has_envelope(text.trim_start()) || Part::of(text.trim_start()).is_mail()
+pub fn begins_with_mail(text: &[u8]) -> bool {
+    has_envelope(text.trim_ascii_start()) || Part::of(text.trim_ascii_start()).is_mail()
 }
 
 /// Returns true if a mail follows some other text.
-pub fn has_mail(text: &str) -> bool {
+pub fn has_mail(text: &[u8]) -> bool {
     end_of_first(text) < text.len()
 }
 
@@ -210,11 +219,11 @@ pub fn has_mail(text: &str) -> bool {
 ///
 /// In an mbox file, a mail ends at the next `From ` line. Mails that were only joined end at the next
 /// header, which is neither that of an attached mail nor a quoted one.
-pub fn end_of_first(text: &str) -> usize {
+pub fn end_of_first(text: &[u8]) -> usize {
     let first = Part::of(without_envelope(text));
     let header = first.parse_header();
     let is_forward = header.content_type().is_some_and(|it| it.ctype() == "message");
-    let ends_at_header = !has_envelope(text.trim_start()) && !is_forward;
+    let ends_at_header = !has_envelope(text.trim_ascii_start()) && !is_forward;
     let is_saved_as_text = first.is_mail() && !first.is_from_program();
     let mut closing = delimiter(&header).map(|delimiter| delimiter + "--");
 
@@ -229,28 +238,32 @@ pub fn end_of_first(text: &str) -> usize {
             if !is_quoted && (next.is_from_program() || (is_saved_as_text && next.is_mail())) {
                 return text.len() - rest.len();
             }
-            header_end = at + next.header.len();
+            header_end = at + next.raw_header.len();
         }
         // Such as `-----Original Message-----`.
-        is_quoted = closing.is_none() && line.starts_with("---") && line.contains(' ');
-        closing.take_if(|closing| line.trim_end() == closing);
+        is_quoted = closing.is_none() && line.starts_with(b"---") && line.contains(&b' ');
+        closing.take_if(|closing| line.trim_ascii_end() == closing.as_bytes());
     }
     text.len()
 }
 
 /// Returns true if a text begins with the `From ` line of an mbox file. A sentence of a body may begin
 /// like that too, but no header follows it.
-fn has_envelope(text: &str) -> bool {
-    let header = || Part::of(text.split_once('\n').unwrap_or_default().1);
-    text.starts_with("From ") && (header().has(&["from"]) || header().is_mail())
+fn has_envelope(text: &[u8]) -> bool {
+    let header = || Part::of(after_first_line(text));
+    text.starts_with(b"From ") && (header().has(&["from"]) || header().is_mail())
 }
 
-fn without_envelope(text: &str) -> &str {
-    let text = text.trim_start();
-    if has_envelope(text) { text.split_once('\n').unwrap_or_default().1 } else { text }
+fn without_envelope(text: &[u8]) -> &[u8] {
+    let text = text.trim_ascii_start();
+    if has_envelope(text) { after_first_line(text) } else { text }
 }
 
-fn may_begin_header(line: &str) -> bool {
+fn after_first_line(text: &[u8]) -> &[u8] {
+    text.splitn(2, |byte| *byte == b'\n').nth(1).unwrap_or_default()
+}
+
+fn may_begin_header(line: &[u8]) -> bool {
     field_name(line).map(str::to_ascii_lowercase).is_some_and(|name| {
         let is_usual = PROGRAM_FIELDS.iter().chain(&VISIBLE_FIELDS).any(|usual| *usual == name);
         is_usual
@@ -260,10 +273,11 @@ fn may_begin_header(line: &str) -> bool {
 }
 
 /// Returns the name of a field. An address such as `https://…` is none.
-fn field_name(line: &str) -> Option<&str> {
-    let end = line.find(|it: char| !it.is_ascii_alphanumeric() && !"-_.".contains(it))?;
+fn field_name(line: &[u8]) -> Option<&str> {
+    let end = line.iter().position(|it| !it.is_ascii_alphanumeric() && !b"-_.".contains(it))?;
     let (name, rest) = line.split_at(end);
-    (!name.is_empty() && rest.starts_with(':') && !rest.starts_with("://")).then_some(name)
+    let is_field = !name.is_empty() && rest.starts_with(b":") && !rest.starts_with(b"://");
+    str::from_utf8(name).ok().filter(|_| is_field)
 }
 
 /// Returns the line between the parts of a multipart.
@@ -274,22 +288,21 @@ fn delimiter(header: &Message<'_>) -> Option<String> {
 
 /// Returns the parts of a multipart, and the texts around them that have a link. The closing
 /// delimiter may be missing.
-fn parts<'a>(body: &'a str, delimiter: &str) -> impl Iterator<Item = &'a str> {
+fn parts<'a>(body: &'a [u8], delimiter: &str) -> impl Iterator<Item = &'a [u8]> {
     let delimiters = lines(body).filter_map(move |(at, line)| {
-        let end =
-            line.trim_end().strip_prefix(delimiter).filter(|end| matches!(*end, "" | "--"))?;
-        Some((at, at + line.len(), end.is_empty()))
+        let end = line.trim_ascii_end().strip_prefix(delimiter.as_bytes())?;
+        matches!(end, b"" | b"--").then_some((at, at + line.len(), end.is_empty()))
     });
     let (mut start, mut is_inside) = (0, false);
     delimiters.chain([(body.len(), body.len(), false)]).filter_map(move |(end, next, opens)| {
-        let part = Some(&body[start..end]).filter(|part| is_inside || has_link(part));
+        let part = Some(&body[start..end]).filter(|part| is_inside || has_link(&decode(*part)));
         (start, is_inside) = (next, opens);
         part
     })
 }
 
 /// Returns each line with its offset and its line end.
-fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
-    text.split_inclusive('\n')
+fn lines(text: &[u8]) -> impl Iterator<Item = (usize, &[u8])> {
+    text.split_inclusive(|byte| *byte == b'\n')
         .scan(0, |at, line| Some((std::mem::replace(at, *at + line.len()), line)))
 }

@@ -65,13 +65,13 @@ fn read<'a>(file: &str, bytes: Cow<'a, [u8]>, budget: &Budget) -> Deliveries<'a>
     if let Some(delivery) = binary::read(file, &bytes) {
         return one(delivery);
     }
-    let is_guessed = text::is_guessed(&bytes);
-    let text = text::decode(bytes);
+    let bytes = text::normalize(bytes);
+    if mail::begins_with_mail(&bytes) {
+        return read_mailbox(file, bytes, budget);
+    }
+    let (text, is_guessed) = (text::decode(bytes.clone()), text::is_guessed(&bytes));
     if text.trim().is_empty() {
         return unread(file, "the file is empty");
-    }
-    if mail::begins_with_mail(&text) {
-        return read_mailbox(file, text, is_guessed, budget);
     }
     let (data, prose) = fenced::data_in(&text).unzip();
     let text = data.map_or(text, Cow::Owned);
@@ -80,8 +80,8 @@ fn read<'a>(file: &str, bytes: Cow<'a, [u8]>, budget: &Budget) -> Deliveries<'a>
         json::read(file, &text, budget)
     } else if let Some(dialect) = delimited::dialect(file, &text) {
         delimited::read(file, text, dialect, budget)
-    } else if mail::has_mail(&text) {
-        return read_mailbox(file, text, is_guessed, budget);
+    } else if mail::has_mail(&bytes) {
+        return read_mailbox(file, bytes, budget);
     } else {
         document::read(file, &text, budget)
     };
@@ -154,40 +154,35 @@ fn read_group<'a>(
     }
 }
 
-fn read_mailbox<'a>(
-    file: &str,
-    text: Cow<'a, str>,
-    is_guessed: bool,
-    budget: &Budget,
-) -> Deliveries<'a> {
+fn read_mailbox<'a>(file: &str, bytes: Cow<'a, [u8]>, budget: &Budget) -> Deliveries<'a> {
     let (file, budget) = (file.to_string(), budget.clone());
     let (mut start, mut number) = (0, 0);
     let mails = std::iter::from_fn(move || {
-        let rest = Some(&text[start..]).filter(|rest| !rest.trim().is_empty())?;
+        let rest = Some(&bytes[start..]).filter(|rest| !rest.trim_ascii().is_empty())?;
         let first = &rest[..mail::end_of_first(rest)];
         start += first.len();
         if !mail::begins_with_mail(first) {
-            let preface = Delivery::of_text(&file, first);
+            let preface = Delivery::of_text(&file, &text::decode(first));
             return Some(Box::new(Some(preface).filter(Delivery::has_link).into_iter()) as _);
         }
         number += 1;
-        let is_alone = number == 1 && start == text.len();
+        let is_alone = number == 1 && start == bytes.len();
         let file = if is_alone { file.clone() } else { format!("{file}, mail {number}") };
-        Some(read_mail(&file, Mail::parse(first), is_guessed, &budget))
+        Some(read_mail(&file, Mail::parse(first), &budget))
     });
     Box::new(mails.flatten())
 }
 
 /// Returns the mail with its attachments, and then what it passes on from others.
-fn read_mail<'a>(file: &str, mail: Mail, is_guessed: bool, budget: &Budget) -> Deliveries<'a> {
+fn read_mail<'a>(file: &str, mail: Mail, budget: &Budget) -> Deliveries<'a> {
     let Mail { sender, name_encoding, texts, attachments, problems } = mail;
     let mut own = Delivery { identity: sender.clone(), texts, problems, ..Delivery::at(file) };
     match name_encoding {
-        NameEncoding::OfFile if is_guessed => own = own.guessed_from(GUESS),
+        NameEncoding::Guessed => own = own.guessed_from(GUESS),
         NameEncoding::Unknown => {
             own.doubts.push("the sender’s name is in an unknown encoding".into())
         }
-        NameEncoding::OfFile | NameEncoding::Known => {}
+        NameEncoding::Known => {}
     }
     let mut passed_on: Vec<Deliveries<'a>> = Vec::new();
     for attachment in attachments {

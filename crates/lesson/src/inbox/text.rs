@@ -9,29 +9,42 @@ use interleave_scenario::encoding;
 /// The encoding of bytes that are neither UTF-8 nor UTF-16. It extends Latin-1.
 pub const GUESS: &str = "Windows-1252";
 
-/// Decodes UTF-8 or UTF-16, and takes other bytes as [`GUESS`]. The mails of one mailbox may differ
-/// in that.
-pub fn decode(bytes: Cow<'_, [u8]>) -> Cow<'_, str> {
-    let text = match bytes {
-        Cow::Borrowed(bytes) => decode_slice(bytes),
-        Cow::Owned(bytes) => Cow::Owned(decode_slice(&bytes).into_owned()),
+/// Turns UTF-16 into UTF-8, and old line ends into new ones. Bytes in other encodings stay, because
+/// the mails of one mailbox may differ in that.
+pub fn normalize(bytes: Cow<'_, [u8]>) -> Cow<'_, [u8]> {
+    let mut bytes = match bytes {
+        Cow::Borrowed(bytes) => without_utf16(bytes),
+        Cow::Owned(bytes) => Cow::Owned(without_utf16(&bytes).into_owned()),
     };
     // A link is ASCII, so without its zero bytes, UTF-16 that is not recognized will do.
-    let text = if text.contains('\0') { Cow::Owned(text.replace('\0', "")) } else { text };
-    let has_old_line_ends = text.contains('\r') && !text.contains('\n');
-    if has_old_line_ends { Cow::Owned(text.replace('\r', "\n")) } else { text }
+    if bytes.contains(&0) {
+        bytes.to_mut().retain(|byte| *byte != 0);
+    }
+    if bytes.contains(&b'\r') && !bytes.contains(&b'\n') {
+        bytes.to_mut().iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
+    }
+    bytes
 }
 
-fn decode_slice(bytes: &[u8]) -> Cow<'_, str> {
-    encoding::decode(bytes).unwrap_or_else(|_| match is_utf16(bytes) {
-        true => encoding::decode_lossy(bytes),
-        false => Cow::Owned(utf8_or(GUESS, bytes)),
-    })
+fn without_utf16(bytes: &[u8]) -> Cow<'_, [u8]> {
+    match encoding::decode(bytes) {
+        Ok(Cow::Owned(text)) => Cow::Owned(text.into_bytes()),
+        Err(_) if is_utf16(bytes) => Cow::Owned(encoding::decode_lossy(bytes).into_owned().into()),
+        _ => Cow::Borrowed(bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes)),
+    }
+}
+
+/// Decodes UTF-8, and takes other bytes as [`GUESS`].
+pub fn decode<'a>(bytes: impl Into<Cow<'a, [u8]>>) -> Cow<'a, str> {
+    match bytes.into() {
+        Cow::Borrowed(bytes) if let Ok(text) = str::from_utf8(bytes) => Cow::Borrowed(text),
+        bytes => Cow::Owned(utf8_or(GUESS, &bytes)),
+    }
 }
 
 /// Returns true if [`decode`] has to guess the encoding.
 pub fn is_guessed(bytes: &[u8]) -> bool {
-    !is_utf16(bytes) && encoding::decode(bytes).is_err()
+    str::from_utf8(bytes).is_err()
 }
 
 /// Returns true if bytes begin with the mark of UTF-16.
