@@ -296,3 +296,29 @@ journey('a lecturer corrects a lesson between two students, and grades both at o
   await eventually(async () => assert.deepEqual(await page.locator('tbody .num').allInnerTexts(), ['2 of 2', '2 of 2']));
   assert.equal(await page.locator('td.why').count(), 0);
 });
+
+test('Share compares a lesson with the version that any draft has shared last', async ({ open, page }) => {
+  const share = async (text, warnings) => {
+    await hasText(page, text);
+    await page.locator('.write-problems[data-current=true]').waitFor();
+    await page.locator('#lesson-link').waitFor();
+    await eventually(async () => assert.equal(await page.locator('.share-warning', { hasText: '“A second one”' }).count(), warnings));
+    await download(page, 'Markdown');
+  };
+  const load = async (text, warnings) => {
+    await page.setInputFiles('#open-file', { name: 'lesson.md', mimeType: 'text/plain', buffer: Buffer.from(text) });
+    await share(text, warnings);
+  };
+  await open({ hash: '#/write' });
+  await press(page, 'Share');
+  await load(LESSON, 0);
+  await load(LESSON.replace('wait 1s', 'wait 2s'), 1);
+  await load(LESSON.replace('Two leaders', 'Split brain'), 1);
+  await load(LESSON, 0);
+
+  // Another lesson that is pasted over this one leaves it among the drafts.
+  await correct(page, 'Two leaders', 'Monday');
+  await field(page).fill(LESSON.replace('Two leaders', 'Friday').replace('seed 1', 'seed 3'));
+  await page.getByLabel('Earlier drafts').selectOption({ label: 'Monday' });
+  await share(LESSON.replace('Two leaders', 'Monday'), 0);
+});

@@ -78,24 +78,15 @@ impl StudentCopy {
 pub fn identified(text: &str, earlier: &[String], seed: u64) -> String {
     let mut parts = Parts::of(text);
     let mut lessons = parts.lessons();
-    let mut before = Vec::from_iter(earlier.iter().map(|text| lessons_in(text)));
-    // If the last text corrects an earlier one, then so do the edits of it.
-    if let ([_, .., last], [.., opened]) = (earlier, &mut before[..])
-        && last != text
-    {
-        let pairs = opened.iter_mut().zip(lessons_in(&identified(last, earlier, seed)));
-        pairs.filter(|(it, named)| it.id != named.id).for_each(|(it, named)| *it = named);
-    }
+    let before = Vec::from_iter(earlier.iter().map(|text| lessons_in(text)));
     let mut taken = Vec::from_iter(before.iter().flatten().map(|lesson| lesson.id.clone()));
     let predecessors = predecessors(&lessons, &before);
 
     for (place, ((item, lesson), predecessor)) in lessons.iter_mut().zip(predecessors).enumerate() {
         let (id, shared) = match predecessor {
             Some(old) => {
-                // A lesson without `shared` lines may have been shared as it is.
-                let unnamed = old.shared.is_empty().then(|| old.version());
                 let mut shared = lesson.shared.clone();
-                old.shared.iter().cloned().chain(unnamed).for_each(|it| add(&mut shared, it));
+                add_shared(&mut shared, old);
                 (if lesson.has_id { &lesson.id } else { &old.id }.clone(), shared)
             }
             None if lesson.has_id && !taken.contains(&lesson.id) => {
@@ -122,6 +113,21 @@ pub fn recorded(file: &str) -> String {
     parts.write()
 }
 
+/// Returns an author's file in which each own lesson also names the versions that it has in some
+/// `later` files. The last of those counts as the latest.
+pub fn with_versions_of(file: &str, later: &[&str]) -> String {
+    let later = Vec::from_iter(later.iter().flat_map(|file| lessons_in(file)));
+    let mut parts = Parts::of(file);
+    for (item, lesson) in parts.lessons() {
+        let mut shared = lesson.shared.clone();
+        later.iter().filter(|it| it.id == lesson.id).for_each(|it| add_shared(&mut shared, it));
+        if shared != lesson.shared {
+            item.text = with_identity(&item.text, Some(&lesson.id), &shared);
+        }
+    }
+    parts.write()
+}
+
 /// Returns a lesson's file without its id and its earlier versions.
 pub fn without_identity(file: &str) -> String {
     with_identity(file, None, &[])
@@ -140,6 +146,13 @@ fn lessons_in(text: &str) -> Vec<FullLesson> {
 fn add(versions: &mut Vec<Version>, version: Version) {
     versions.retain(|known| known.fingerprint != version.fingerprint);
     versions.push(version);
+}
+
+/// Adds the versions of a lesson that students may have. Without `shared` lines, it may have been
+/// shared as it is.
+fn add_shared(versions: &mut Vec<Version>, lesson: &FullLesson) {
+    let unnamed = lesson.shared.is_empty().then(|| lesson.version());
+    lesson.shared.iter().cloned().chain(unnamed).for_each(|it| add(versions, it));
 }
 
 /// Returns the lesson that each one continues, from the first earlier text that has one. The surest

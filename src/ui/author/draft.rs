@@ -45,18 +45,23 @@ impl Change {
             Change::Open(new) => return (open(new), true),
             Change::Load(text) => {
                 let new = Document::opened(&text, storage::now());
-                let drafts = storage::read(|keeper| keeper.documents(&new.kind));
-                return (open(new.after(old, &drafts)), true);
+                return (open(new.after(&drafts_like(&new))), true);
             }
             // A link in place of the whole text opens what it carries.
             Change::Type(text, _) if let Some(Ok(markdown)) = files::unpack(&text) => {
                 return Change::Load(markdown).apply(old);
             }
             Change::Type(text, is_all) => {
-                let is_other = is_rewrite(&old.text, &text);
+                let mut new = old.edited(&text);
+                let mut is_other = is_rewrite(&old.text, &text);
+                if is_all {
+                    new = old.pasted(&text, &drafts_like(&new));
+                    // Its author still needs a lesson that students may have.
+                    let may_be_shared = !old.earlier.is_empty() && !old.text.trim().is_empty();
+                    is_other |= may_be_shared && !new.continues(old);
+                }
                 let begun = if is_other { storage::now() } else { old.begun };
-                let new = Document { begun, ..old.edited(&text) };
-                (if is_all { new.with_pasted_text() } else { new }, is_other)
+                (Document { begun, ..new }, is_other)
             }
             Change::Arrange(text) => (old.edited(&text), false),
             Change::Add(lesson) => {
@@ -64,7 +69,7 @@ impl Change {
                 outline.items.push(Item::new(Kind::Own, &lesson));
                 (old.edited(&outline.write()), false)
             }
-            Change::Share(note) => (note(old), false),
+            Change::Share(note) => (note(&synced(old)), false),
             Change::Separate => {
                 old.former().iter().for_each(|it| storage::write(|keeper| keeper.save(it, None)));
                 let new = old.separated();
@@ -89,13 +94,22 @@ pub fn of_tab() -> Option<Document> {
     Some(draft)
 }
 
+/// Returns a draft with all versions of its lessons that were shared from this browser.
+pub fn synced(draft: &Document) -> Document {
+    draft.synced(&drafts_like(draft), storage::now())
+}
+
+fn drafts_like(draft: &Document) -> Vec<Document> {
+    storage::read(|keeper| keeper.documents(&draft.kind))
+}
+
 /// Makes a text the draft of this tab. If an earlier draft has that text, it continues.
 fn open(new: Document) -> Document {
     if new.is_blank() {
         show_in_tab(&new);
         return new;
     }
-    let drafts = storage::read(|keeper| keeper.documents(&new.kind));
+    let drafts = drafts_like(&new);
     let known =
         drafts.iter().find(|it| it.is(&new)).or(drafts.iter().find(|it| it.text == new.text));
     let draft = known.cloned().unwrap_or(new);

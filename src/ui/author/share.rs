@@ -6,6 +6,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
+use super::draft::synced;
 use super::fetch;
 use super::review::Review;
 use crate::lesson::export::{self, Source};
@@ -60,7 +61,7 @@ impl Texts {
             let copy = StudentCopy { text: draft.text.clone(), ..StudentCopy::default() };
             return Texts { file: draft.text.clone(), copy, former_title: None };
         }
-        let file = draft.identified();
+        let file = synced(draft).identified();
         let former_title = draft.former().map(|former| former.title);
         Texts { copy: StudentCopy::of(&file), file: sharing::recorded(&file), former_title }
     }

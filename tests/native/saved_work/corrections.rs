@@ -118,15 +118,15 @@ fn a_correction_of_wording_keeps_saved_results_and_hand_ins() {
 fn a_file_without_an_id_can_be_corrected_outside_the_editor() {
     let unrelated =
         Document::opened(&LESSON.replace("Two leaders", "B").replace("seed 1", "seed 3"), 1);
-    let mut draft = Document::opened(LESSON, 2).after(&unrelated, &[]);
+    let mut draft = Document::opened(LESSON, 2).after(std::slice::from_ref(&unrelated));
     let first = lesson(&share(&mut draft).1.text);
     let corrected = edited(&edited(LESSON, "the followers do", "they do"), "wait 1s", "wait 2s");
 
     let (blank, drafts) = (Document::blank(false, 3), [unrelated.clone(), draft.clone()]);
     for (mut opened, changed) in [
-        (Document::opened(&corrected, 4).after(&unrelated, &drafts), vec!["A second one"]),
+        (Document::opened(&corrected, 4).after(&drafts), vec!["A second one"]),
         // Another computer knows nothing of the first version.
-        (Document::opened(&corrected, 4).after(&blank, &[]), vec![]),
+        (Document::opened(&corrected, 4).after(&[]), vec![]),
     ] {
         let (file, second) = share(&mut opened);
         assert_eq!(second.changed, changed);
@@ -140,17 +140,74 @@ fn a_file_without_an_id_can_be_corrected_outside_the_editor() {
     let reworded = [WORDING[2], WORDING[5], WORDING[6]];
     let reworded =
         reworded.iter().fold(LESSON.into(), |text: String, it| edited(&text, it.0, it.1));
-    for present in [&draft, &unrelated, &blank] {
-        let (file, _) = share(&mut Document::opened(&reworded, 4).after(present, &drafts));
+    let pasted = [&draft, &unrelated, &blank].map(|present| present.pasted(&reworded, &drafts));
+    for opened in pasted.into_iter().chain([Document::opened(&reworded, 4).after(&drafts)]) {
+        let (file, _) = share(&mut opened.clone());
         assert_eq!(lesson(&file).id, first.id);
         assert_eq!(grade(&[lesson(&file)], &[link(&first, "")])[0].0, Some(2));
 
         // A task is changed in the editor before the opened file is shared.
-        let opened = Document::opened(&reworded, 4).after(present, &drafts);
         let (file, copy) = share(&mut opened.edited(&edited(&reworded, "wait 1s", "wait 2s")));
         assert_eq!(copy.changed, ["A second one"]);
         assert_eq!(grade(&[lesson(&file)], &[link(&first, "")])[0].0, Some(1));
     }
+}
+
+/// Shares a draft as the editor does, and returns the tasks that it names. `drafts` has the latest first.
+fn share_among(drafts: &mut Vec<Document>, draft: Document) -> Vec<String> {
+    let now = drafts.iter().map(|it| it.synced_at + 1).max().unwrap_or(1);
+    let mut draft = draft.synced(drafts, now);
+    let (_, copy) = share(&mut draft);
+    drafts.retain(|it| it.begun != draft.begun);
+    drafts.insert(0, draft);
+    copy.changed
+}
+
+#[test]
+fn a_task_is_compared_with_the_version_that_any_draft_has_shared_last() {
+    let (harder, renamed) =
+        (edited(LESSON, "wait 1s", "wait 2s"), edited(LESSON, WORDING[2].0, WORDING[2].1));
+    let mut drafts = Vec::new();
+    assert_eq!(share_among(&mut drafts, Document::opened(LESSON, 1)), [""; 0]);
+    let (first, second) = (drafts[0].clone(), Document::opened(&harder, 2).after(&drafts));
+    assert_eq!(share_among(&mut drafts, second), ["A second one"]);
+
+    let ways_back = [
+        Document::opened(&renamed, 3).after(&drafts),
+        Document::blank(false, 3).pasted(&renamed, &drafts),
+        drafts[0].pasted(LESSON, &drafts),
+        // The first draft is chosen from the list, or is still open in another tab.
+        first.edited(&renamed),
+        first,
+    ];
+    for back in ways_back {
+        let mut drafts = drafts.clone();
+        assert_eq!(share_among(&mut drafts, back), ["A second one"]);
+        // The next correction of wording opens nothing, whichever draft was opened last.
+        let reworded = drafts[0].edited(&edited(&drafts[0].text, WORDING[5].0, WORDING[5].1));
+        drafts.reverse();
+        assert_eq!(share_among(&mut drafts, reworded), [""; 0]);
+        let rows = grade(&[lesson(&drafts[0].identified())], &[link(&lesson(&harder), "")]);
+        assert_eq!(rows[0].0, Some(1));
+    }
+}
+
+#[test]
+fn a_draft_that_two_tabs_share_in_turn_names_the_task_that_differs() {
+    let (draft, mut drafts) = (Document::copied(LESSON, 1), Vec::new());
+    assert_eq!(share_among(&mut drafts, draft.clone()), [""; 0]);
+    let other_tab = draft.edited(&edited(LESSON, "wait 1s", "wait 2s"));
+    assert_eq!(share_among(&mut drafts, other_tab), ["A second one"]);
+}
+
+#[test]
+fn a_text_that_is_pasted_and_undone_leaves_the_id() {
+    let other = edited(&edited(LESSON, "Two leaders", "Friday"), "seed 1", "seed 3");
+    let mut drafts = [Document::copied(LESSON, 1), Document::opened(&other, 2)];
+    let [first, _] = drafts.each_mut().map(|draft| lesson(&share(draft).0).id.clone());
+    let pasted = drafts[0].pasted(&other, &drafts);
+    assert!(pasted.continues(&drafts[1]) && !pasted.continues(&drafts[0]));
+    assert_eq!(lesson(&share(&mut pasted.edited(LESSON)).0).id, first);
 }
 
 #[test]
@@ -295,8 +352,7 @@ fn two_lessons_that_repeat_one_task_and_their_headings_stay_apart() {
     let mut draft = Document::opened(LESSON, 1);
     let first = share(&mut draft).1.text;
     let apart = share(&mut Document::opened(&other, 1)).1;
-    let after =
-        share(&mut Document::opened(&other, 2).after(&draft, std::slice::from_ref(&draft))).1;
+    let after = share(&mut Document::opened(&other, 2).after(std::slice::from_ref(&draft))).1;
     assert_eq!(after.warnings(), [""; 0]);
 
     for (first, second) in [(LESSON, &other), (&first, &apart.text), (&first, &after.text)] {
@@ -317,7 +373,7 @@ fn a_file_does_not_take_the_id_of_a_lesson_that_was_begun_in_the_editor() {
     let mut twin = Document::copied(&edited(LESSON, "Two leaders", "Twin"), 2);
     share(&mut twin);
     let mut corrected =
-        Document::opened(&edited(LESSON, "Two leaders", "Split brain"), 3).after(&twin, &[]);
+        Document::opened(&edited(LESSON, "Two leaders", "Split brain"), 3).after(&[twin]);
 
     let browser = Browser::default();
     browser.solve(&first);

@@ -28,6 +28,8 @@ pub struct Document {
     /// For a draft, the texts that students may have got: see
     /// [`identified`](interleave_lesson::sharing::identified).
     pub earlier: Vec<String>,
+    /// For a draft, the time at which it was last [`synced`](Document::synced).
+    pub synced_at: u64,
     /// The time of its last edit, in milliseconds since 1970; 0 if that is not known.
     pub saved_at: u64,
 }
@@ -95,7 +97,7 @@ impl Document {
         Document { kind, title: title.to_string(), text: text.to_string(), ..Document::default() }
     }
 
-    /// Returns true if only the time of saving may differ.
+    /// Returns true if only the times of saving and syncing may differ.
     pub fn is(&self, other: &Document) -> bool {
         self.kind == other.kind && self.hash() == other.hash()
     }

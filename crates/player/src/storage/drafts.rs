@@ -23,37 +23,67 @@ impl Document {
         Document::copied(text, now).with_pasted_text()
     }
 
-    /// The same opened draft, as a possible correction that was made outside the editor: of the latest
-    /// of some `drafts` that has its title, or else its tasks, or else of the `present` one.
-    pub fn after(&self, present: &Document, drafts: &[Document]) -> Document {
-        let may_be_shared = |it: &&Document| it.kind == self.kind && !it.earlier.is_empty();
-        // A lesson that was begun in the editor has its id in the files that come from there.
-        let may_be_renamed = |it: &&Document| {
-            let ids = sharing::ids_in(&self.text);
-            let is_new = |id: &String| !id::is_derived(id) && !ids.contains(id);
-            !sharing::ids_in(&it.identified()).iter().any(is_new)
-        };
-        let namesakes = drafts.iter().filter(|it| it.title == self.title);
-        let has_its_lessons = |it: &&Document| {
-            let [own, theirs] =
-                [&self.continuing(it), it].map(|it| sharing::ids_in(&it.identified()));
-            !own.is_empty() && own.iter().all(|id| theirs.contains(id))
-        };
-        let renamed = drafts.iter().filter(may_be_shared).filter(has_its_lessons).chain([present]);
-        let last = namesakes.chain(renamed.filter(may_be_renamed)).find(may_be_shared);
-        last.map_or_else(|| self.clone(), |last| self.continuing(last))
+    /// The same draft after a text was pasted over all of its own. That text may correct this draft or
+    /// one of the `drafts`.
+    pub fn pasted(&self, text: &str, drafts: &[Document]) -> Document {
+        let new = self.edited(text).with_pasted_text().after(drafts);
+        if new.continues(self) { new } else { Document { synced_at: 0, ..new } }
     }
 
-    fn continuing(&self, last: &Document) -> Document {
-        let earlier = [last.offered().earlier, self.earlier.clone()].concat();
+    /// The same opened or pasted draft, as a possible correction that was made outside the editor: of
+    /// the latest of some `drafts` that has its title, or else its tasks.
+    pub fn after(&self, drafts: &[Document]) -> Document {
+        let shared = drafts.iter().filter(|it| it.kind == self.kind && !it.earlier.is_empty());
+        let named = sharing::ids_in(&self.text);
+        let is_renamed = |it: &&Document| {
+            // A lesson that was begun in the editor has its id in the files that come from there.
+            let is_new = |id: &String| !id::is_derived(id) && !named.contains(id);
+            let (own, theirs) = (self.correcting(Some(it)).ids(), it.ids());
+            !theirs.iter().any(is_new) && (includes(&own, &theirs) || includes(&theirs, &own))
+        };
+        let namesake = shared.clone().find(|it| it.title == self.title);
+        self.correcting(namesake.or_else(|| shared.clone().find(is_renamed)))
+    }
+
+    /// Settles which lessons an opened or pasted text corrects, so that edits of it correct the same.
+    fn correcting(&self, other: Option<&Document>) -> Document {
+        let mut earlier = self.earlier.clone();
+        let opened = earlier.pop();
+        earlier.extend(other.into_iter().flat_map(|it| it.offered().earlier));
+        if earlier.is_empty() {
+            return self.clone();
+        }
+        let texts = Vec::from_iter(earlier.iter().cloned().chain(opened));
+        earlier.push(sharing::identified(&self.text, &texts, self.begun));
         Document { earlier, ..self.clone() }
+    }
+
+    /// Returns true if it has all lessons of another draft.
+    pub fn continues(&self, other: &Document) -> bool {
+        includes(&self.ids(), &other.ids())
+    }
+
+    fn ids(&self) -> Vec<String> {
+        sharing::ids_in(&self.identified())
+    }
+
+    /// The same draft with the versions of its lessons that other `drafts` have shared since it was
+    /// last synced. The editor does this before it shows a link.
+    pub fn synced(&self, drafts: &[Document], now: u64) -> Document {
+        let mut later = Vec::from_iter(drafts.iter().filter(|it| it.synced_at > self.synced_at));
+        later.sort_by_key(|it| it.synced_at);
+        let later = Vec::from_iter(later.iter().filter_map(|it| Some(&**it.earlier.first()?)));
+        let own = self.identified();
+        let file = sharing::with_versions_of(&own, &later);
+        let earlier = if file == own { self.earlier.clone() } else { vec![file] };
+        Document { earlier, synced_at: now, ..self.clone() }
     }
 
     /// The lesson that this one corrects, if that had another title.
     pub fn former(&self) -> Option<Document> {
-        let earlier = self.earlier.first().filter(|_| !self.is_course())?;
-        let is_same = sharing::ids_in(earlier) == sharing::ids_in(&self.identified());
-        Some(Document::opened(earlier, self.begun)).filter(|it| is_same && it.title != self.title)
+        let ids = Some(self.ids()).filter(|_| !self.is_course())?;
+        let earlier = self.earlier.iter().find(|text| sharing::ids_in(text) == ids)?;
+        Some(Document::opened(earlier, self.begun)).filter(|it| it.title != self.title)
     }
 
     /// The same text as a new lesson, which shares no results with any other.
@@ -66,13 +96,12 @@ impl Document {
         let is_course = is_course(text) || (self.is_course() && !is_lesson(text));
         let kind = if is_course { Kind::Course } else { Kind::Lesson };
         let title = title_of(text).unwrap_or_else(|| format!("Untitled {}", kind.name()));
-        let (begun, earlier) = (self.begun, self.earlier.clone());
-        Document { begun, earlier, ..Document::new(kind, &title, text) }
+        let (begun, earlier, synced_at) = (self.begun, self.earlier.clone(), self.synced_at);
+        Document { begun, earlier, synced_at, ..Document::new(kind, &title, text) }
     }
 
-    /// The same draft after all of its text was pasted. That text may be a correction of the last one,
-    /// or another that students already have.
-    pub fn with_pasted_text(mut self) -> Document {
+    /// Notes that students may already have its text.
+    pub(super) fn with_pasted_text(mut self) -> Document {
         self.earlier.truncate(1);
         self.earlier.push(self.text.clone());
         self
@@ -105,6 +134,11 @@ impl Document {
     pub fn shared(&self) -> Document {
         Document { earlier: vec![sharing::recorded(&self.identified())], ..self.clone() }
     }
+}
+
+/// Returns true if there are some `ids`, and `all` has each of them.
+fn includes(all: &[String], ids: &[String]) -> bool {
+    !ids.is_empty() && ids.iter().all(|id| all.contains(id))
 }
 
 /// Returns the title in the front matter of a course or a lesson, even if the text has errors.

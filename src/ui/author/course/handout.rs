@@ -16,6 +16,7 @@ use crate::lesson::sharing::StudentCopy;
 use crate::on_demand::{Part, part};
 use crate::player::site_address;
 use crate::player::storage::Document;
+use crate::ui::author::draft::synced;
 use crate::ui::author::review::Review;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::files::file_name;
@@ -49,7 +50,8 @@ pub fn Handout(props: &HandoutProps) -> Html {
     let (site, site_field) = use_site();
     let home = use_state(String::new);
     let copy = use_memo(course.clone(), |course| {
-        course.as_ref().map(|_| StudentCopy::of(&draft.identified()).text).unwrap_or_default()
+        let file = course.as_ref().map(|_| synced(draft).identified());
+        file.map(|file| StudentCopy::of(&file).text).unwrap_or_default()
     });
     let onoffer = onoffer.clone();
     use_effect_with(course.is_some(), move |&has_link| {
