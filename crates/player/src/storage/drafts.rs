@@ -81,7 +81,7 @@ impl Document {
 
     /// The lesson that this one corrects, if that had another title.
     pub fn former(&self) -> Option<Document> {
-        let ids = Some(self.ids()).filter(|_| !self.is_course())?;
+        let ids = (!self.is_course()).then(|| self.ids())?;
         let earlier = self.earlier.iter().find(|text| sharing::ids_in(text) == ids)?;
         Some(Document::opened(earlier, self.begun)).filter(|it| it.title != self.title)
     }
