@@ -148,6 +148,24 @@ fn each_sender_of_a_mailbox_has_their_own_encoding() {
 }
 
 #[test]
+fn joined_mails_get_their_own_rows_or_a_remark() {
+    let mail = |name: &str| {
+        format!("From: {name} <{name}@example.org>\nMIME-Version: 1.0\n\n{}\n", link(name))
+    };
+    let (ada, bob) = (mail("Ada"), mail("Bob"));
+    let marked = format!("\u{feff}{ada}\u{feff}{bob}");
+    let in_utf16 = Vec::from_iter(marked.encode_utf16().flat_map(u16::to_le_bytes));
+    for joined in [marked.into_bytes(), in_utf16] {
+        let rows = [["2", "", "Ada, Ada@example.org"], ["2", "", "Bob, Bob@example.org"]];
+        assert_eq!(grade("two-leaders.md", "-", joined), rows);
+    }
+    for joined in [format!("{ada}Regards{bob}"), format!("From - Mon Jan  4 2027\n{ada}{bob}")] {
+        let rows = grade("two-leaders.md", "-", joined);
+        assert!(rows[0][1].contains("the header of another mail"), "{rows:?}");
+    }
+}
+
+#[test]
 fn a_row_without_a_sender_among_others_says_so() {
     let table = format!("Name,Link\nAda,{}\n,{}\n", link("Ada"), link("Bob"));
     let rows = grade("two-leaders.md", "-", table);

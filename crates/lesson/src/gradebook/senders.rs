@@ -80,8 +80,10 @@ fn is_other_name(signature: &str, identity: &str) -> bool {
         let is_initial = word.len() == 1;
         name.iter().chain(&account).any(|it| it == word || is_initial && it.starts_with(word))
     };
-    has_name(&signature)
-        && has_name(&format!("{without_mail} {local_part}"))
+    letters_of_names(&signature) > 1
+        // Two letters in an address are initials.
+        && letters_of_names(&format!("{without_mail} {local_part}")) > 2
+        && String::from_iter(name.iter().map(|word| &word[..1])) != signed.concat()
         && !signed.iter().all(is_known)
         && (mail.is_empty() || !signature.contains(mail))
         && ![&name, &account].iter().any(|words| is_made_of(&words.concat(), &signed))
@@ -90,9 +92,9 @@ fn is_other_name(signature: &str, identity: &str) -> bool {
 }
 
 /// An id or a nickname, such as `s1234567` or `coolcat99`, has no name to compare.
-fn has_name(text: &str) -> bool {
+fn letters_of_names(text: &str) -> usize {
     let parts = text.split(|it: char| !it.is_alphanumeric());
-    parts.filter(|it| it.chars().all(char::is_alphabetic)).map(str::len).sum::<usize>() > 2
+    parts.filter(|it| it.chars().all(char::is_alphabetic)).map(str::len).sum()
 }
 
 /// A name in lower case and in ASCII, without apostrophes. `ü`, `ue` and `u` give the same.
@@ -148,6 +150,8 @@ mod tests {
             ("Ada Lovelace", "alovelace@example.org"),
             ("Ada Lovelace", "coolcat99@example.org"),
             ("Ada Lovelace", "lovelaceaugustaada_101"),
+            ("AL", "Ada Lovelace_101"),
+            ("Li", "Li Na_15"),
             ("Kurt Goedel", "Kurt Gödel_7"),
             ("Kurt Gödel", "godelkurt_7"),
             ("Erdos Pal", "Pál Erdős_7"),
@@ -168,6 +172,7 @@ mod tests {
             ("Student One", "twostudent_15"),
             ("Byron Lovelace", "Lovelace, Ada"),
             ("Ann", "Joanna Smith"),
+            ("Li", "Ada Lovelace_101"),
             ("Alina", "Li Na_15"),
             ("박민수", "민수 김, s1@example.org"),
             ("B. Lovelace", "lovelaceada_101"),

@@ -116,6 +116,10 @@ impl Mail {
         let is_text =
             kind == "multipart" || (kind == "text" && matches!(subtype, "plain" | "html"));
         if is_text && name.is_none() && !is_mail {
+            if has_program_header(part.body) {
+                let advice = "if mails were joined, grade them as separate files";
+                self.problems.push(format!("its text has the header of another mail; {advice}"));
+            }
             self.texts.extend(Content::of(&decode(normalize(Cow::Owned(bytes)))).into_texts());
         } else {
             let name = name.unwrap_or_else(|| format!("attachment {}", self.attachments.len() + 1));
@@ -263,6 +267,12 @@ fn after_first_line(text: &[u8]) -> &[u8] {
     text.splitn(2, |byte| *byte == b'\n').nth(1).unwrap_or_default()
 }
 
+/// Returns true if some line is a field that a person would not type.
+fn has_program_header(text: &[u8]) -> bool {
+    let mut names = lines(text).filter_map(|(_, line)| field_name(line));
+    names.any(|name| ["message-id", "mime-version"].iter().any(|it| it.eq_ignore_ascii_case(name)))
+}
+
 fn may_begin_header(line: &[u8]) -> bool {
     field_name(line).map(str::to_ascii_lowercase).is_some_and(|name| {
         let is_usual = PROGRAM_FIELDS.iter().chain(&VISIBLE_FIELDS).any(|usual| *usual == name);
@@ -286,8 +296,8 @@ fn delimiter(header: &Message<'_>) -> Option<String> {
     Some(format!("--{}", content_type.attribute("boundary")?))
 }
 
-/// Returns the parts of a multipart, and the texts around them that have a link. The closing
-/// delimiter may be missing.
+/// Returns the parts of a multipart, and the texts around them that have a link or a header. The
+/// closing delimiter may be missing.
 fn parts<'a>(body: &'a [u8], delimiter: &str) -> impl Iterator<Item = &'a [u8]> {
     let delimiters = lines(body).filter_map(move |(at, line)| {
         let end = line.trim_ascii_end().strip_prefix(delimiter.as_bytes())?;
@@ -295,7 +305,8 @@ fn parts<'a>(body: &'a [u8], delimiter: &str) -> impl Iterator<Item = &'a [u8]> 
     });
     let (mut start, mut is_inside) = (0, false);
     delimiters.chain([(body.len(), body.len(), false)]).filter_map(move |(end, next, opens)| {
-        let part = Some(&body[start..end]).filter(|part| is_inside || has_link(&decode(*part)));
+        let is_read = |part| is_inside || has_link(&decode(part)) || has_program_header(part);
+        let part = Some(&body[start..end]).filter(|part| is_read(*part));
         (start, is_inside) = (next, opens);
         part
     })

@@ -9,8 +9,11 @@ use interleave_scenario::encoding;
 /// The encoding of bytes that are neither UTF-8 nor UTF-16. It extends Latin-1.
 pub const GUESS: &str = "Windows-1252";
 
-/// Turns UTF-16 into UTF-8, and old line ends into new ones. Bytes in other encodings stay, because
-/// the mails of one mailbox may differ in that.
+/// The byte order mark in UTF-8.
+const MARK: &[u8] = "\u{feff}".as_bytes();
+
+/// Turns UTF-16 into UTF-8 and old line ends into new ones, and removes byte order marks. Bytes in
+/// other encodings stay, because the mails of one mailbox may differ in that.
 pub fn normalize(bytes: Cow<'_, [u8]>) -> Cow<'_, [u8]> {
     let mut bytes = match bytes {
         Cow::Borrowed(bytes) => without_utf16(bytes),
@@ -23,6 +26,12 @@ pub fn normalize(bytes: Cow<'_, [u8]>) -> Cow<'_, [u8]> {
     if bytes.contains(&b'\r') && !bytes.contains(&b'\n') {
         bytes.to_mut().iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
     }
+    // Each of several joined files may begin with a mark.
+    let lines = || bytes.split_inclusive(|byte| *byte == b'\n');
+    if lines().any(|line| line.starts_with(MARK)) {
+        let lines = lines().map(|line| line.strip_prefix(MARK).unwrap_or(line));
+        return lines.flatten().copied().collect();
+    }
     bytes
 }
 
@@ -30,7 +39,7 @@ fn without_utf16(bytes: &[u8]) -> Cow<'_, [u8]> {
     match encoding::decode(bytes) {
         Ok(Cow::Owned(text)) => Cow::Owned(text.into_bytes()),
         Err(_) if is_utf16(bytes) => Cow::Owned(encoding::decode_lossy(bytes).into_owned().into()),
-        _ => Cow::Borrowed(bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes)),
+        _ => Cow::Borrowed(bytes),
     }
 }
 
