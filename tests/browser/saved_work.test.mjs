@@ -316,9 +316,9 @@ test('Share compares a lesson with the version that any draft has shared last', 
   await load(LESSON.replace('Two leaders', 'Split brain'), 1);
   await load(LESSON, 0);
 
-  // Another lesson that is pasted over this one leaves it among the drafts.
+  // A paste leaves the text among the drafts, even if it changes only a word.
   await correct(page, 'Two leaders', 'Monday');
-  await field(page).fill(LESSON.replace('Two leaders', 'Friday').replace('seed 1', 'seed 3'));
+  await field(page).fill(LESSON);
   await page.getByLabel('Earlier drafts').selectOption({ label: 'Monday' });
   await share(LESSON.replace('Two leaders', 'Monday'), 0);
 });

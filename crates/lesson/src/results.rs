@@ -173,7 +173,7 @@ impl Results {
 
     /// Returns true if they share a task with a lesson. Under another title, one of the two must also
     /// have all tasks of the other, because different lessons may repeat a task.
-    pub(super) fn has_tasks_of(&self, lesson: &Lesson) -> bool {
+    fn has_tasks_of(&self, lesson: &Lesson) -> bool {
         let (records, tasks) = (&self.records, lesson.version().tasks);
         let is_in_lesson = |record: &Record| tasks.iter().any(|task| record.task == task.key);
         records.iter().any(is_in_lesson)

@@ -6,7 +6,6 @@
 use super::course::outline::{Item, Kind, Outline};
 use super::course::{self, is_course};
 use super::read::{is_comment, prose_without_comments, with_identity, without_private_parts};
-use super::results::Results;
 use super::version::Version;
 use super::{FullLesson, id, own};
 use interleave_scenario::diagnostic::quote;
@@ -72,9 +71,9 @@ impl StudentCopy {
 /// Returns an author's text in which each own lesson has an id, and names the versions that were
 /// shared before.
 ///
-/// A lesson continues one of the `earlier` texts if it has that lesson's title or its tasks. The
-/// author has edited the last of those texts, so there one task is enough. Any other lesson is new,
-/// and gets its id from the `seed`.
+/// A lesson continues one of the `earlier` texts if it has that lesson's title, or the tasks of one
+/// of its versions. The author has edited the last of those texts, so there one task is enough. Any
+/// other lesson is new, and gets its id from the `seed`.
 pub fn identified(text: &str, earlier: &[String], seed: u64) -> String {
     let mut parts = Parts::of(text);
     let mut lessons = parts.lessons();
@@ -172,12 +171,17 @@ fn predecessors<'a>(
         }
     };
     const BOTH: Sign = |new, old| TITLE(new, old) && CONTENT(new, old);
-    const WHOLE: Sign = |new, old| match old.tasks().next() {
-        Some(_) => Results::new(old).identified(old).has_tasks_of(new),
-        None => CONTENT(new, old),
+    const WHOLE: Sign = |new, old| {
+        let has_all = |all: &Version, of: &Version| {
+            !of.tasks.is_empty() && of.tasks.iter().all(|task| all.task(&task.key).is_some())
+        };
+        let (own, last) = (new.version(), old.version());
+        old.shared.iter().chain([&last]).any(|it| has_all(&own, it) || has_all(it, &own))
+            || last.tasks.is_empty() && CONTENT(new, old)
     };
     let signs = earlier.iter().zip(1..).flat_map(|(text, number)| {
-        [BOTH, TITLE, if number == earlier.len() { CONTENT } else { WHOLE }].map(|it| (text, it))
+        let loose = (number == earlier.len()).then_some(CONTENT);
+        [BOTH, TITLE, WHOLE].into_iter().chain(loose).map(move |it| (text, it))
     });
 
     let mut found: Vec<Option<&FullLesson>> = vec![None; lessons.len()];

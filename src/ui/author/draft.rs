@@ -41,7 +41,7 @@ impl Change {
 
     /// Saves and returns the next draft. The flag is true if the list of earlier drafts has changed.
     pub fn apply(self, old: &Document) -> (Document, bool) {
-        let (new, keeps_old) = match self {
+        let new = match self {
             Change::Open(new) => return (open(new), true),
             Change::Load(text) => {
                 let new = Document::opened(&text, storage::now());
@@ -51,25 +51,19 @@ impl Change {
             Change::Type(text, _) if let Some(Ok(markdown)) = files::unpack(&text) => {
                 return Change::Load(markdown).apply(old);
             }
-            Change::Type(text, is_all) => {
-                let mut new = old.edited(&text);
-                let mut is_other = is_rewrite(&old.text, &text);
-                if is_all {
-                    new = old.pasted(&text, &drafts_like(&new));
-                    // Its author still needs a lesson that students may have.
-                    let may_be_shared = !old.earlier.is_empty() && !old.text.trim().is_empty();
-                    is_other |= may_be_shared && !new.continues(old);
-                }
-                let begun = if is_other { storage::now() } else { old.begun };
-                (Document { begun, ..new }, is_other)
+            Change::Type(text, true) if text != old.text => return (paste(&text, old), true),
+            Change::Type(text, _) if is_rewrite(&old.text, &text) => {
+                // Undoing a paste returns to the draft that has that text.
+                let new = Document { begun: storage::now(), ..old.edited(&text) };
+                return (open(new), true);
             }
-            Change::Arrange(text) => (old.edited(&text), false),
+            Change::Type(text, _) | Change::Arrange(text) => old.edited(&text),
             Change::Add(lesson) => {
                 let mut outline = Outline::read(&old.text, &mut Vec::new());
                 outline.items.push(Item::new(Kind::Own, &lesson));
-                (old.edited(&outline.write()), false)
+                old.edited(&outline.write())
             }
-            Change::Share(note) => (note(&synced(old)), false),
+            Change::Share(note) => note(&synced(old)),
             Change::Separate => {
                 old.former().iter().for_each(|it| storage::write(|keeper| keeper.save(it, None)));
                 let new = old.separated();
@@ -77,8 +71,8 @@ impl Change {
                 return (new, true);
             }
         };
-        save(&new, (!keeps_old).then_some(old));
-        (new, keeps_old)
+        save(&new, Some(old));
+        (new, false)
     }
 }
 
@@ -101,6 +95,16 @@ pub fn synced(draft: &Document) -> Document {
 
 fn drafts_like(draft: &Document) -> Vec<Document> {
     storage::read(|keeper| keeper.documents(&draft.kind))
+}
+
+/// Opens a text that has replaced all of a draft's. That draft stays, as it does beside an opened file.
+fn paste(text: &str, old: &Document) -> Document {
+    let drafts = drafts_like(&old.edited(text));
+    let new = open(old.pasted(text, &drafts, storage::now()));
+    if old.text.trim().is_empty() {
+        storage::write(|keeper| keeper.delete(old));
+    }
+    new
 }
 
 /// Makes a text the draft of this tab. If an earlier draft has that text, it continues.

@@ -6,7 +6,7 @@ use interleave::check::turns::finish;
 use interleave::lesson::course::{self, Course};
 use interleave::lesson::gradebook::Gradebook;
 use interleave::lesson::inbox::Delivery;
-use interleave::lesson::sharing::StudentCopy;
+use interleave::lesson::sharing::{self, StudentCopy};
 use interleave::lesson::suspend::State;
 use interleave::lesson::{FullLesson, hand_in, library, own};
 use interleave::player::storage::Document;
@@ -140,7 +140,7 @@ fn a_file_without_an_id_can_be_corrected_outside_the_editor() {
     let reworded = [WORDING[2], WORDING[5], WORDING[6]];
     let reworded =
         reworded.iter().fold(LESSON.into(), |text: String, it| edited(&text, it.0, it.1));
-    let pasted = [&draft, &unrelated, &blank].map(|present| present.pasted(&reworded, &drafts));
+    let pasted = [&draft, &unrelated, &blank].map(|present| present.pasted(&reworded, &drafts, 4));
     for opened in pasted.into_iter().chain([Document::opened(&reworded, 4).after(&drafts)]) {
         let (file, _) = share(&mut opened.clone());
         assert_eq!(lesson(&file).id, first.id);
@@ -174,8 +174,8 @@ fn a_task_is_compared_with_the_version_that_any_draft_has_shared_last() {
 
     let ways_back = [
         Document::opened(&renamed, 3).after(&drafts),
-        Document::blank(false, 3).pasted(&renamed, &drafts),
-        drafts[0].pasted(LESSON, &drafts),
+        Document::blank(false, 3).pasted(&renamed, &drafts, 3),
+        drafts[0].pasted(LESSON, &drafts, 3),
         // The first draft is chosen from the list, or is still open in another tab.
         first.edited(&renamed),
         first,
@@ -193,6 +193,33 @@ fn a_task_is_compared_with_the_version_that_any_draft_has_shared_last() {
 }
 
 #[test]
+fn an_older_version_with_a_new_title_continues_its_lesson_in_whichever_way_it_arrives() {
+    type Way = fn(&str, &[Document], u64) -> Document;
+    let opened: Way = |text, drafts, now| Document::opened(text, now).after(drafts);
+    let pasted: Way = |text, drafts, now| drafts[0].pasted(text, drafts, now);
+    let typed: Way = |text, drafts, _| drafts[0].edited(text);
+    let in_course = format!("---\ncourse: Term\n---\n\n````lesson\n{LESSON}````\n");
+    let with_id = share(&mut Document::copied(LESSON, 1)).0;
+
+    for text in [LESSON, &in_course, &with_id] {
+        let harder = edited(text, "wait 1s", "wait 2s");
+        let renamed = edited(text, WORDING[2].0, WORDING[2].1);
+        for (second, third) in
+            [opened, pasted, typed].iter().flat_map(|it| [(it, opened), (it, pasted), (it, typed)])
+        {
+            let mut drafts = Vec::new();
+            share_among(&mut drafts, Document::opened(text, 1));
+            let ids = sharing::ids_in(&drafts[0].identified());
+            for (way, text, now) in [(*second, &harder, 2), (third, &renamed, 3)] {
+                let draft = way(text, &drafts, now);
+                assert_eq!(share_among(&mut drafts, draft), ["A second one"], "{text}");
+                assert_eq!(sharing::ids_in(&drafts[0].identified()), ids, "{text}");
+            }
+        }
+    }
+}
+
+#[test]
 fn a_draft_that_two_tabs_share_in_turn_names_the_task_that_differs() {
     let (draft, mut drafts) = (Document::copied(LESSON, 1), Vec::new());
     assert_eq!(share_among(&mut drafts, draft.clone()), [""; 0]);
@@ -204,9 +231,9 @@ fn a_draft_that_two_tabs_share_in_turn_names_the_task_that_differs() {
 fn a_text_that_is_pasted_and_undone_leaves_the_id() {
     let other = edited(&edited(LESSON, "Two leaders", "Friday"), "seed 1", "seed 3");
     let mut drafts = [Document::copied(LESSON, 1), Document::opened(&other, 2)];
-    let [first, _] = drafts.each_mut().map(|draft| lesson(&share(draft).0).id.clone());
-    let pasted = drafts[0].pasted(&other, &drafts);
-    assert!(pasted.continues(&drafts[1]) && !pasted.continues(&drafts[0]));
+    let [first, second] = drafts.each_mut().map(|draft| lesson(&share(draft).0).id.clone());
+    let pasted = drafts[0].pasted(&other, &drafts, 3);
+    assert_eq!(lesson(&pasted.identified()).id, second);
     assert_eq!(lesson(&share(&mut pasted.edited(LESSON)).0).id, first);
 }
 

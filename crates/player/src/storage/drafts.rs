@@ -23,11 +23,10 @@ impl Document {
         Document::copied(text, now).with_pasted_text()
     }
 
-    /// The same draft after a text was pasted over all of its own. That text may correct this draft or
+    /// Begins a draft with a text that was pasted over all of this one's. It may correct this draft or
     /// one of the `drafts`.
-    pub fn pasted(&self, text: &str, drafts: &[Document]) -> Document {
-        let new = self.edited(text).with_pasted_text().after(drafts);
-        if new.continues(self) { new } else { Document { synced_at: 0, ..new } }
+    pub fn pasted(&self, text: &str, drafts: &[Document], now: u64) -> Document {
+        Document { begun: now, synced_at: 0, ..self.edited(text) }.with_pasted_text().after(drafts)
     }
 
     /// The same opened or pasted draft, as a possible correction that was made outside the editor: of
@@ -50,17 +49,13 @@ impl Document {
         let mut earlier = self.earlier.clone();
         let opened = earlier.pop();
         earlier.extend(other.into_iter().flat_map(|it| it.offered().earlier));
+        earlier.dedup();
         if earlier.is_empty() {
             return self.clone();
         }
         let texts = Vec::from_iter(earlier.iter().cloned().chain(opened));
         earlier.push(sharing::identified(&self.text, &texts, self.begun));
         Document { earlier, ..self.clone() }
-    }
-
-    /// Returns true if it has all lessons of another draft.
-    pub fn continues(&self, other: &Document) -> bool {
-        includes(&self.ids(), &other.ids())
     }
 
     fn ids(&self) -> Vec<String> {
