@@ -100,7 +100,9 @@ test('the editor names the lines of errors, and loses no draft', async ({ open, 
   await holds(page, draft);
   await deliver(page, 'drop', TEMPLATE);
   await holds(page, TEMPLATE);
-  await page.getByLabel('Earlier drafts').selectOption({ label: 'Zwei Anführer' });
+  const drafts = page.getByLabel('Earlier drafts');
+  await eventually(async () => assert.equal(await drafts.locator('option', { hasText: 'Zwei Anführer' }).count(), 3));
+  await drafts.selectOption({ index: 1 });
   await holds(page, draft);
 });
 

@@ -310,8 +310,9 @@ test('Share compares a lesson with the version that any draft has shared last', 
     await share(text, warnings);
   };
   await open({ hash: '#/write' });
+  await field(page).fill(LESSON);
   await press(page, 'Share');
-  await load(LESSON, 0);
+  await share(LESSON, 0);
   await load(LESSON.replace('wait 1s', 'wait 2s'), 1);
   await load(LESSON.replace('Two leaders', 'Split brain'), 1);
   await load(LESSON, 0);
