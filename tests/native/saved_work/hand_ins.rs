@@ -159,7 +159,13 @@ fn joined_mails_get_their_own_rows_or_a_remark() {
         let rows = [["2", "", "Ada, Ada@example.org"], ["2", "", "Bob, Bob@example.org"]];
         assert_eq!(grade("two-leaders.md", "-", joined), rows);
     }
-    for joined in [format!("{ada}Regards{bob}"), format!("From - Mon Jan  4 2027\n{ada}{bob}")] {
+    let part = "Content-Type: image/png\nContent-Transfer-Encoding: base64\n\nAAAA";
+    let multipart = ada.replace("\n\n", "\nContent-Type: multipart/mixed; boundary=B\n\n--B\n\n");
+    for joined in [
+        format!("{ada}Regards{bob}"),
+        format!("From - Mon Jan  4 2027\n{ada}{bob}"),
+        format!("{multipart}--B\n{part}\n--B--{bob}"),
+    ] {
         let rows = grade("two-leaders.md", "-", joined);
         assert!(rows[0][1].contains("the header of another mail"), "{rows:?}");
     }

@@ -106,8 +106,8 @@ impl Mail {
             return Ok(());
         }
 
-        let encoding = header.root_part().content_transfer_encoding();
-        let bytes = self.decode(part.body, encoding.unwrap_or_default());
+        let encoding = header.root_part().content_transfer_encoding().unwrap_or_default();
+        let bytes = self.decode(part.body, encoding);
         let name = header.attachment_name().map(short);
         // The mails of a digest have no header that says so.
         let is_mail = (kind == "message" && matches!(subtype, "rfc822" | "global"))
@@ -115,11 +115,12 @@ impl Mail {
             || name.as_ref().is_some_and(|name| name.to_ascii_lowercase().ends_with(".eml"));
         let is_text =
             kind == "multipart" || (kind == "text" && matches!(subtype, "plain" | "html"));
-        if is_text && name.is_none() && !is_mail {
-            if has_program_header(part.body) {
-                let advice = "if mails were joined, grade them as separate files";
-                self.problems.push(format!("its text has the header of another mail; {advice}"));
-            }
+        let is_inline = is_text && name.is_none() && !is_mail;
+        if (is_inline || encoding.eq_ignore_ascii_case("base64")) && has_program_header(part.body) {
+            let advice = "if mails were joined, grade them as separate files";
+            self.problems.push(format!("its text has the header of another mail; {advice}"));
+        }
+        if is_inline {
             self.texts.extend(Content::of(&decode(normalize(Cow::Owned(bytes)))).into_texts());
         } else {
             let name = name.unwrap_or_else(|| format!("attachment {}", self.attachments.len() + 1));
