@@ -323,3 +323,39 @@ test('Share compares a lesson with the version that any draft has shared last', 
   await page.getByLabel('Earlier drafts').selectOption({ label: 'Monday' });
   await share(LESSON.replace('Two leaders', 'Monday'), 0);
 });
+
+/** Saves the Markdown of a text that Share shows, and returns its id. */
+async function sharedId(page, text) {
+  await hasText(page, text);
+  await page.locator('.write-problems[data-current=true]').waitFor();
+  await page.locator('#lesson-link').waitFor();
+  return (await download(page, 'Markdown')).match(/^id: .+$/m)[0];
+}
+
+test('undoing a paste returns to the lesson and its id', async ({ open, page }) => {
+  const other = LESSON.replace('Two leaders', 'Friday').replace('seed 1', 'seed 3');
+  await open({ hash: '#/write' });
+  await page.setInputFiles('#open-file', { name: 'lesson.md', mimeType: 'text/plain', buffer: Buffer.from(LESSON) });
+  await hasText(page, LESSON);
+  await press(page, 'Share');
+  const id = await sharedId(page, LESSON);
+  await field(page).fill(other);
+  assert.notEqual(await sharedId(page, other), id);
+  await field(page).press('Control+z');
+  assert.equal(await sharedId(page, LESSON), id);
+});
+
+test('a lesson that is made separate after it was shared leaves the former one among the drafts', async ({ open, page }) => {
+  const renamed = LESSON.replace('Two leaders', 'Friday');
+  await open({ hash: '#/write' });
+  await field(page).fill(LESSON);
+  await press(page, 'Share');
+  const id = await sharedId(page, LESSON);
+  await correct(page, 'Two leaders', 'Friday');
+  assert.equal(await sharedId(page, renamed), id);
+  await press(page, 'Make it a separate lesson');
+  await page.locator('.share-former').waitFor({ state: 'detached' });
+  assert.notEqual(await sharedId(page, renamed), id);
+  await page.getByLabel('Earlier drafts').selectOption({ label: 'Two leaders' });
+  await eventually(async () => assert.ok((await field(page).inputValue()).includes(id)));
+});

@@ -4,6 +4,7 @@
 //! stores nothing. The storage has the drafts of all tabs.
 
 use super::files;
+use super::text_area::Input;
 use crate::lesson::course::is_course;
 use crate::lesson::course::outline::{Item, Kind, Outline};
 use crate::lesson::read::{is_lesson, normalized};
@@ -17,16 +18,16 @@ pub enum Change {
     Open(Document),
     /// The same for the text of a file.
     Load(String),
-    /// Types, and so gets this text. The flag says whether the whole text was selected.
-    Type(String, bool),
+    /// Types, and so gets this text.
+    Type(String, Input),
     /// Edits a course in its form, and so gets this text.
     Arrange(String),
     /// Adds a lesson to a course.
     Add(String),
     /// Shares the draft, which the function notes in it.
     Share(fn(&Document) -> Document),
-    /// Makes a renamed lesson a new one. The lesson that it was becomes an earlier draft.
-    Separate,
+    /// Makes a renamed lesson a new one. The given lesson, which it was, becomes an earlier draft.
+    Separate(Document),
 }
 
 impl Change {
@@ -51,9 +52,14 @@ impl Change {
             Change::Type(text, _) if let Some(Ok(markdown)) = files::unpack(&text) => {
                 return Change::Load(markdown).apply(old);
             }
-            Change::Type(text, true) if text != old.text => return (paste(&text, old), true),
+            Change::Type(text, Input::Replacement) if text != old.text => {
+                return (paste(&text, old), true);
+            }
+            // Undoing a paste returns to the draft that was pasted over.
+            Change::Type(text, Input::History) if let Some(known) = known(&old.edited(&text)) => {
+                return (open(known), true);
+            }
             Change::Type(text, _) if is_rewrite(&old.text, &text) => {
-                // Undoing a paste returns to the draft that has that text.
                 let new = Document { begun: storage::now(), ..old.edited(&text) };
                 return (open(new), true);
             }
@@ -64,8 +70,8 @@ impl Change {
                 old.edited(&outline.write())
             }
             Change::Share(note) => note(&synced(old)),
-            Change::Separate => {
-                old.former().iter().for_each(|it| storage::write(|keeper| keeper.save(it, None)));
+            Change::Separate(former) => {
+                storage::write(|keeper| keeper.save(&former, None));
                 let new = old.separated();
                 save(&new, Some(old));
                 return (new, true);
@@ -113,12 +119,16 @@ fn open(new: Document) -> Document {
         show_in_tab(&new);
         return new;
     }
-    let drafts = drafts_like(&new);
-    let known =
-        drafts.iter().find(|it| it.is(&new)).or(drafts.iter().find(|it| it.text == new.text));
-    let draft = known.cloned().unwrap_or(new);
+    let draft = known(&new).unwrap_or(new);
     save(&draft, None);
     draft
+}
+
+/// Returns the saved draft that is the same, or else the latest with the same text.
+fn known(draft: &Document) -> Option<Document> {
+    let drafts = drafts_like(draft);
+    let same = drafts.iter().find(|it| it.is(draft));
+    same.or_else(|| drafts.iter().find(|it| it.text == draft.text)).cloned()
 }
 
 /// Saves a draft in the tab's history and in the storage, in place of the one that it continues.

@@ -174,7 +174,7 @@ fn Editor(props: &EditorProps) -> Html {
                         oninput={change.reform(Change::Arrange)} removed={(*removed).clone()} onfile={(*ondrop).clone()} />
                 } else {
                     <TextArea text={text.clone()} review={review.clone()} {oncursor}
-                        oninput={change.reform(|(text, is_all)| Change::Type(text, is_all))} />
+                        oninput={change.reform(|(text, input)| Change::Type(text, input))} />
                 }
                 <Preview key={is_course.to_string()} text={(*readable).clone()} {step} onfile={(*ondrop).clone()} />
                 if pane == Pane::Handout {
@@ -183,7 +183,7 @@ fn Editor(props: &EditorProps) -> Html {
                 }
                 if pane == Pane::Share {
                     <Share draft={(*draft).clone()} {review} onshare={change.reform(Change::Share)}
-                        onseparate={change.reform(|()| Change::Separate)}
+                        onseparate={change.reform(Change::Separate)}
                         id={original.and_then(|original| original.id.clone())} />
                 }
             </main>

@@ -42,8 +42,8 @@ pub struct ShareProps {
     pub review: Rc<Review>,
     /// Called with the function that notes in the draft how far it is shared.
     pub onshare: Callback<fn(&Document) -> Document>,
-    /// Called to make a renamed lesson a new one.
-    pub onseparate: Callback<()>,
+    /// Called to make a renamed lesson a new one, with the lesson that it was.
+    pub onseparate: Callback<Document>,
 }
 
 /// The two texts of a lesson or a course that has no errors.
@@ -51,7 +51,7 @@ struct Texts {
     /// The author's file.
     file: String,
     copy: StudentCopy,
-    former_title: Option<String>,
+    former: Option<Document>,
 }
 
 impl Texts {
@@ -59,11 +59,14 @@ impl Texts {
     fn of(draft: &Document, is_ours: bool) -> Texts {
         if is_ours {
             let copy = StudentCopy { text: draft.text.clone(), ..StudentCopy::default() };
-            return Texts { file: draft.text.clone(), copy, former_title: None };
+            return Texts { file: draft.text.clone(), copy, former: None };
         }
         let file = synced(draft).identified();
-        let former_title = draft.former().map(|former| former.title);
-        Texts { copy: StudentCopy::of(&file), file: sharing::recorded(&file), former_title }
+        Texts {
+            copy: StudentCopy::of(&file),
+            file: sharing::recorded(&file),
+            former: draft.former(),
+        }
     }
 }
 
@@ -118,11 +121,11 @@ pub fn Share(props: &ShareProps) -> Html {
     };
     html! {
         <section class="write-share" aria-label="Share">
-            if let Some(Texts { copy, former_title, .. }) = &*texts {
-                if let Some(former) = former_title {
+            if let Some(Texts { copy, former, .. }) = &*texts {
+                if let Some(former) = former.clone() {
                     <p class="share-former">
-                        {format!("This is a new version of “{former}”, so results carry over. ")}
-                        <button type="button" class="link" onclick={onseparate.reform(|_| ())}>{"Make it a separate lesson"}</button>
+                        {format!("This is a new version of “{}”, so results carry over. ", former.title)}
+                        <button type="button" class="link" onclick={onseparate.reform(move |_| former.clone())}>{"Make it a separate lesson"}</button>
                     </p>
                 }
                 for warning in copy.warnings() {

@@ -4,6 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
+use js_sys::Reflect;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -16,6 +17,16 @@ use crate::ui::hooks::scroll::{self, Edge};
 
 const FIELD: &str = "lesson-markdown";
 
+/// How the author has changed the text.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Input {
+    Edit,
+    /// All of the text was selected.
+    Replacement,
+    /// Undo or redo.
+    History,
+}
+
 /// Properties of [`TextArea`].
 #[derive(Properties, PartialEq)]
 pub struct TextAreaProps {
@@ -23,8 +34,8 @@ pub struct TextAreaProps {
     pub text: AttrValue,
     /// The last review.
     pub review: Rc<Review>,
-    /// Called with the changed text, and with whether all of the last one was selected.
-    pub oninput: Callback<(String, bool)>,
+    /// Called with the changed text.
+    pub oninput: Callback<(String, Input)>,
     /// Called with the line of the cursor.
     pub oncursor: Callback<usize>,
 }
@@ -44,8 +55,16 @@ pub fn TextArea(props: &TextAreaProps) -> Html {
         let listener = field(FIELD).map(|field| EventListener::new(&field, "beforeinput", note));
         move || drop(listener)
     });
-    let oninput = oninput
-        .reform(move |event: InputEvent| (browser::event_value(&event), was_all_selected.take()));
+    let oninput = oninput.reform(move |event: InputEvent| {
+        // Scripts and extensions send plain events, which have no `inputType`.
+        let kind = Reflect::get(&event, &"inputType".into()).ok().and_then(|it| it.as_string());
+        let input = match (kind.as_deref(), was_all_selected.take()) {
+            (Some("historyUndo" | "historyRedo"), _) => Input::History,
+            (_, true) => Input::Replacement,
+            (_, false) => Input::Edit,
+        };
+        (browser::event_value(&event), input)
+    });
     let is_current = review.text == *text;
     html! {
         <section class="write-text" aria-label="Text">

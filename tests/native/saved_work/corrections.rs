@@ -228,13 +228,12 @@ fn a_draft_that_two_tabs_share_in_turn_names_the_task_that_differs() {
 }
 
 #[test]
-fn a_text_that_is_pasted_and_undone_leaves_the_id() {
-    let other = edited(&edited(LESSON, "Two leaders", "Friday"), "seed 1", "seed 3");
-    let mut drafts = [Document::copied(LESSON, 1), Document::opened(&other, 2)];
-    let [first, second] = drafts.each_mut().map(|draft| lesson(&share(draft).0).id.clone());
-    let pasted = drafts[0].pasted(&other, &drafts, 3);
-    assert_eq!(lesson(&pasted.identified()).id, second);
-    assert_eq!(lesson(&share(&mut pasted.edited(LESSON)).0).id, first);
+fn a_pasted_text_corrects_the_draft_that_has_its_title() {
+    let twin = edited(LESSON, "Two leaders", "Group B");
+    let mut drafts = [Document::copied(&twin, 2), Document::opened(LESSON, 1)];
+    let [_, id] = drafts.each_mut().map(|draft| lesson(&share(draft).0).id.clone());
+    let pasted = drafts[0].pasted(&edited(LESSON, WORDING[5].0, WORDING[5].1), &drafts, 3);
+    assert_eq!((&lesson(&pasted.identified()).id, pasted.former()), (&id, None));
 }
 
 #[test]

@@ -40,8 +40,12 @@ impl Document {
             let (own, theirs) = (self.correcting(Some(it)).ids(), it.ids());
             !theirs.iter().any(is_new) && (includes(&own, &theirs) || includes(&theirs, &own))
         };
-        let namesake = shared.clone().find(|it| it.title == self.title);
-        self.correcting(namesake.or_else(|| shared.clone().find(is_renamed)))
+        match shared.clone().find(|it| it.title == self.title) {
+            // Its title counts for more than the text that it was pasted over.
+            Some(namesake) => Document { earlier: vec![self.text.clone()], ..self.clone() }
+                .correcting(Some(namesake)),
+            None => self.correcting(shared.clone().find(is_renamed)),
+        }
     }
 
     /// Settles which lessons an opened or pasted text corrects, so that edits of it correct the same.
