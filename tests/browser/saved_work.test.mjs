@@ -356,6 +356,7 @@ test('a lesson that is made separate after it was shared leaves the former one a
   await press(page, 'Make it a separate lesson');
   await page.locator('.share-former').waitFor({ state: 'detached' });
   assert.notEqual(await sharedId(page, renamed), id);
-  await page.getByLabel('Earlier drafts').selectOption({ label: 'Two leaders' });
-  await eventually(async () => assert.ok((await field(page).inputValue()).includes(id)));
+  await page.getByLabel('Earlier drafts').getByText('Two leaders').waitFor({ state: 'attached' });
+  await field(page).press('Control+z');
+  assert.equal(await sharedId(page, LESSON), id);
 });

@@ -411,7 +411,8 @@ fn a_renamed_lesson_can_become_a_separate_one() {
     for mut draft in [Document::copied(LESSON, 1), Document::opened(LESSON, 1)] {
         let (file, first) = share(&mut draft);
         let renamed = draft.edited(&edited(&file, "Two leaders", "Next week"));
-        assert_eq!(renamed.former().map(|former| former.text), Some(file));
+        let former = renamed.former().expect("another title");
+        assert_eq!((former.identified(), &*former.text), (file, LESSON));
         let mut separate = renamed.separated();
         assert_eq!(separate.former(), None);
 

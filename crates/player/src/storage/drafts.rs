@@ -82,7 +82,9 @@ impl Document {
     pub fn former(&self) -> Option<Document> {
         let ids = (!self.is_course()).then(|| self.ids())?;
         let earlier = self.earlier.iter().find(|text| sharing::ids_in(text) == ids)?;
-        Some(Document::opened(earlier, self.begun)).filter(|it| it.title != self.title)
+        // It has the text as it was typed, so that undoing the new title returns to it.
+        let former = Document::copied(&sharing::without_identity(earlier), self.begun);
+        (former.title != self.title).then(|| Document { earlier: vec![earlier.clone()], ..former })
     }
 
     /// The same text as a new lesson, which shares no results with any other.
