@@ -52,6 +52,18 @@ enum Checked {
     Course(course::Checked),
 }
 
+impl Checked {
+    fn verdict(&self) -> Verdict {
+        match self {
+            Checked::Scenario(played) if played.report.has_failed() => Verdict::Bad,
+            Checked::Scenario(played) if played.report.passed() => Verdict::Good,
+            Checked::Scenario(_) => Verdict::Undecided,
+            Checked::Lesson(lesson) => lesson.verdict(),
+            Checked::Course(course) => course.played.verdict(),
+        }
+    }
+}
+
 /// Checks every given scenario and lesson, and those of a given folder. An invalid one does
 /// not stop the others.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
@@ -71,7 +83,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         }
     }
 
-    let (mut failed, mut invalid, mut lessons, mut courses) = (0, 0, 0, 0);
+    let (mut verdicts, mut lessons, mut courses) = (Vec::new(), 0, 0);
     let mut reports: Vec<Value> = Vec::new();
     let progress = Progress::bar("Checking", found.len() as u64, "scenarios");
     for (name, why) in &found {
@@ -80,22 +92,17 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
             None => check(name, &progress),
         };
         match &checked {
-            Ok(Checked::Scenario(played)) => failed += usize::from(!played.report.passed()),
-            Ok(Checked::Lesson(lesson)) => {
-                lessons += 1;
-                failed += usize::from(!lesson.passed());
-            }
-            Ok(Checked::Course(course)) => {
-                courses += 1;
-                failed += usize::from(!course.passed());
-            }
-            Err(errors) => {
-                invalid += 1;
-                errors.iter().for_each(|error| remark(error));
-            }
+            Ok(Checked::Scenario(_)) => {}
+            Ok(Checked::Lesson(_)) => lessons += 1,
+            Ok(Checked::Course(_)) => courses += 1,
+            Err(errors) => errors.iter().for_each(|error| remark(error)),
         }
+        let verdict = checked.as_ref().map_or(Verdict::Invalid, Checked::verdict);
+        verdicts.push(verdict);
         match (options.json, &checked) {
-            (true, _) => reports.push(as_json(name, &checked)),
+            (true, _) => {
+                reports.push_mut(as_json(name, &checked))["result"] = verdict.word().into()
+            }
             (false, Ok(Checked::Scenario(played))) => print(name, played, out),
             (false, Ok(Checked::Lesson(lesson))) => lesson.print(name, out),
             (false, Ok(Checked::Course(course))) => course.print(name, out),
@@ -109,20 +116,18 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     if options.json {
         out.json(&Value::Array(reports));
     } else if found.len() > 1 {
-        let rest = if invalid > 0 { format!(", {invalid} invalid") } else { String::new() };
+        let count = |verdict| verdicts.iter().filter(|it| **it == verdict).count();
+        let others = [Verdict::Undecided, Verdict::Invalid].into_iter().filter(|it| count(*it) > 0);
+        let rest: String = others.map(|it| format!(", {} {}", count(it), it.word())).collect();
         let all = match (found.len() - lessons, lessons) {
             _ if courses > 0 => format!("{} files", found.len()),
             (scenarios, 0) => format!("{scenarios} scenarios"),
             (0, lessons) => format!("{lessons} lessons"),
             _ => format!("{} scenarios and lessons", found.len()),
         };
-        out.line(format!("{all}, {failed} with failures{rest}"));
+        out.line(format!("{all}, {} with failures{rest}", count(Verdict::Bad)));
     }
-    Ok(match (invalid, failed) {
-        (0, 0) => Verdict::Good,
-        (0, _) => Verdict::Bad,
-        _ => Verdict::Invalid,
-    })
+    Ok(verdicts.into_iter().max().unwrap_or(Verdict::Good))
 }
 
 fn check(name: &str, progress: &Progress) -> Result<Checked, Vec<String>> {
@@ -147,9 +152,6 @@ fn check(name: &str, progress: &Progress) -> Result<Checked, Vec<String>> {
         let idle = report.idle_actions.iter().map(idle::action_warning);
         warnings.extend(idle.map(|warning| format!("{lane}{warning}")));
         warnings.extend(report.collapse.iter().map(|warning| format!("{lane}{warning}")));
-        let empty = report.empty_expectations.iter();
-        warnings
-            .extend(empty.map(|(line, why)| format!("{lane}line {line} checks nothing: {why}.")));
     }
     warnings.iter().for_each(|warning| remark(&format!("{name}: warning: {warning}")));
     Ok(Checked::Scenario(Box::new(Played { report, lanes, warnings })))
@@ -160,12 +162,13 @@ fn print(name: &str, Played { report, lanes, .. }: &Played, out: &mut Out) {
     for failure in &failures {
         out.line(format!("{name}: {failure}"));
     }
-    if failures.is_empty() {
+    if !report.has_failed() {
         let beside = report.beside.as_ref().map(|(_, report)| report);
         let count = report.outcomes.len() + beside.map_or(0, |report| report.outcomes.len());
         let steps = report.steps + beside.map_or(0, |report| report.steps);
         let (expectations, steps) = (counted(count as u64, "expectation"), counted(steps, "step"));
-        out.line(format!("{name}: passed; {expectations}, {steps}"));
+        let verdict = if report.passed() { Verdict::Good } else { Verdict::Undecided };
+        out.line(format!("{name}: {}; {expectations}, {steps}", verdict.word()));
     }
     for (lane, report) in lanes {
         for sentence in report.full_verdicts.iter().filter_map(|verdict| verdict.not_promised()) {

@@ -15,7 +15,7 @@ use crate::lesson::review::Problem;
 /// A course whose own lessons were played.
 pub struct Checked {
     /// Its errors and advice.
-    played: lesson::Checked,
+    pub(super) played: lesson::Checked,
     /// The number of its lessons; `None` if it cannot be read.
     lessons: Option<usize>,
 }

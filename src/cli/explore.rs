@@ -99,7 +99,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         true => out.json(&outcome.to_json()),
         false => outcome.print(out),
     }
-    Ok(if outcome.found.is_some() { Verdict::Bad } else { Verdict::Good })
+    Ok(outcome.verdict())
 }
 
 fn bounds(options: &Options) -> Bounds {
@@ -176,6 +176,15 @@ impl Outcome {
         }
     }
 
+    /// Only a search that has left out no run within its bounds passes.
+    fn verdict(&self) -> Verdict {
+        match self.end {
+            _ if self.found.is_some() => Verdict::Bad,
+            End::Exhausted | End::Depth if self.gaps.is_empty() => Verdict::Good,
+            _ => Verdict::Undecided,
+        }
+    }
+
     fn distinct(&self) -> u64 {
         self.levels.iter().map(|states| u64::from(*states)).sum()
     }
@@ -218,14 +227,16 @@ impl Outcome {
         let depth = counted(self.limits.depth.into(), "step");
         match (self.end, self.gaps.is_empty()) {
             (End::States, _) => {
-                "no violation so far; the search has reached `--states`".to_string()
+                "undecided: no violation so far; the search has reached `--states`".to_string()
             }
             (End::Depth, true) => format!("no violation within {depth}"),
             (End::Depth, false) => {
-                format!("no violation found within {depth}, but the search is incomplete")
+                format!(
+                    "undecided: no violation found within {depth}, but the search is incomplete"
+                )
             }
             (_, true) => "no violation; there are no other states".to_string(),
-            (_, false) => "no violation found, but the search is incomplete".to_string(),
+            (_, false) => "undecided: no violation found, but the search is incomplete".to_string(),
         }
     }
 
@@ -240,6 +251,7 @@ impl Outcome {
         });
         json!({
             "protocol": self.id,
+            "result": self.verdict().word(),
             "bounds": describe(&self.bounds),
             "exhausted": self.end == End::Exhausted && self.gaps.is_empty(),
             "gaps": self.gaps.iter().map(Gap::id).collect::<Vec<_>>(),

@@ -111,7 +111,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         (Some(_), _) => return Err("`--flaw` needs one protocol, not `all`".to_string()),
     };
     name_seed_of_panic(options.json);
-    let mut bad = false;
+    let mut verdict = Verdict::Good;
     let mut reports = Vec::new();
     let usual = if options.long || options.progress { fuzz::LONG_SEEDS } else { fuzz::SEEDS };
     let seeds = options.seeds.unwrap_or(usual);
@@ -119,7 +119,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     progress.log_without_terminal();
     for entry in entries {
         let campaign = Campaign::run(entry, &options, flaw, seeds, &progress)?;
-        bad |= campaign.counterexample.is_some();
+        verdict = verdict.max(campaign.verdict());
         for warning in campaign.counterexample.iter().flat_map(|found| &found.warnings) {
             remark(&format!("{}: warning: {warning}", entry.info.id));
         }
@@ -132,7 +132,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     if options.json {
         out.json(&Value::Array(reports));
     }
-    Ok(if bad { Verdict::Bad } else { Verdict::Good })
+    Ok(verdict)
 }
 
 /// Returns true for a workload, and for a word that can only be a file or a link.
@@ -222,7 +222,7 @@ struct Campaign {
     info: &'static Info,
     long: bool,
     seeds: u64,
-    /// The number of runs whose clients' history was too large to check.
+    /// The number of runs that were too large to check.
     undecided: u64,
     /// The number of runs whose history, and whose recovery, came to a verdict.
     histories: u64,
@@ -398,6 +398,14 @@ impl Campaign {
         self.reached |= found.reached;
     }
 
+    fn verdict(&self) -> Verdict {
+        match (&self.counterexample, self.undecided) {
+            (Some(_), _) => Verdict::Bad,
+            (None, 0) => Verdict::Good,
+            (None, _) => Verdict::Undecided,
+        }
+    }
+
     fn missing_notes(&self) -> Vec<&'static str> {
         let notes = self.info.notes.iter().enumerate();
         let missing = notes.filter(|(place, _)| self.notes_reached >> place & 1 == 0);
@@ -439,8 +447,8 @@ impl Campaign {
             ));
         }
         if self.undecided > 0 {
-            let undecided = self.undecided;
-            out.line(format!("{id}: {undecided} client histories were too complex to check"));
+            let runs = counted(self.undecided, "run");
+            out.line(format!("{id}: undecided, because a check has given up in {runs}"));
         }
         if !missing.is_empty() {
             out.line(format!("{id}: not reached: {}", missing.join(", ")));
@@ -463,6 +471,7 @@ impl Campaign {
         });
         json!({
             "protocol": self.info.id,
+            "result": self.verdict().word(),
             "seeds": self.seeds,
             "undecided": self.undecided,
             "histories_judged": self.histories,

@@ -15,6 +15,7 @@ use crate::protocols::blocks::phrases::counted;
 use crate::scenario::diagnostic::{one_of, words_of};
 use crate::scenario::limits::MAX_TEXT;
 use crate::scenario::{Document, FullScenario, encoding, parse_full};
+use crate::sim::doubt::Doubt;
 use crate::{interrupt, protocols};
 
 #[derive(Args)]
@@ -42,6 +43,7 @@ impl Options {
 struct Outcome {
     cost: Vec<(String, String)>,
     failure: Option<Failure>,
+    doubt: Option<Doubt>,
     /// True if Ctrl-C has ended them.
     is_stopped: bool,
 }
@@ -76,15 +78,23 @@ pub fn run(
         shrinking.words().inspect(|it| bar.describe(|| format!("Shrinking a failure: {it}")));
     });
     let outcome = match end.transpose()? {
-        Some(it) => Outcome { cost: it.cost, failure: it.failure, is_stopped: false },
+        Some(it) => {
+            Outcome { cost: it.cost, failure: it.failure, doubt: it.doubt, is_stopped: false }
+        }
         None => {
             let failure = Failure::so_far(&shrinking).map(Failure::explained);
-            Outcome { cost: Vec::new(), failure, is_stopped: true }
+            Outcome { cost: Vec::new(), failure, doubt: None, is_stopped: true }
         }
     };
     drop(bar);
 
     let progress = progress.get();
+    let verdict = match (&outcome.failure, &outcome.doubt) {
+        _ if outcome.is_stopped => Verdict::Interrupted,
+        (Some(_), _) => Verdict::Bad,
+        (None, Some(_)) => Verdict::Undecided,
+        (None, None) => Verdict::Good,
+    };
     if json {
         let survived = words_of(&plan.stages[..progress.survived], |stage| stage.id());
         let found = outcome.failure.as_ref().map(|failure| {
@@ -102,6 +112,8 @@ pub fn run(
         });
         out.json(&json!([{
             "protocol": scenario.lanes().find(|it| it.entry.runs_code()).map(|it| it.entry.info.id),
+            "result": verdict.word(),
+            "because": outcome.doubt.as_ref().map(ToString::to_string),
             "seeds": done(progress),
             "undecided": progress.undecided,
             "events": progress.events,
@@ -113,11 +125,7 @@ pub fn run(
     } else {
         print(&outcome, &plan, progress, out);
     }
-    Ok(match outcome.failure {
-        _ if outcome.is_stopped => Verdict::Interrupted,
-        Some(_) => Verdict::Bad,
-        None => Verdict::Good,
-    })
+    Ok(verdict)
 }
 
 /// Loads a scenario or the example of a workload, with the code of a file.
@@ -148,9 +156,7 @@ fn print(outcome: &Outcome, plan: &Plan, progress: user_code::Progress, out: &mu
         let cost = outcome.cost.iter().filter(|_| *stage == Stage::Calm);
         lines.extend(cost.map(|(name, value)| format!("  {name}: {value}")));
     }
-    if progress.undecided > 0 {
-        lines.push(format!("{} client histories were too complex to check", progress.undecided));
-    }
+    lines.extend(outcome.doubt.as_ref().map(user_code::undecided));
     let Some(failure) = &outcome.failure else {
         if let Some(stage) = plan.stages.get(progress.survived).filter(|_| outcome.is_stopped) {
             let runs = counted(progress.runs.into(), "run");

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use super::input::{self, Loaded};
 use super::progress::Progress;
-use super::{Out, remark};
+use super::{Out, Verdict, remark};
 use crate::check::turns::turn;
 use crate::lesson::code::CodeTask;
 use crate::lesson::read::{BYTES_MAX, Reading, is_lesson, read_full};
@@ -142,9 +142,18 @@ pub fn for_students(text: &str) -> String {
 }
 
 impl Checked {
-    /// Returns true if it has no errors.
+    /// Returns true if it has no errors, and none of its checks is undecided.
     pub fn passed(&self) -> bool {
-        !self.problems.iter().any(|problem| problem.is_error)
+        self.verdict() == Verdict::Good
+    }
+
+    pub(super) fn verdict(&self) -> Verdict {
+        let of_problem = |problem: &Problem| match problem {
+            Problem { is_error: true, .. } => Verdict::Bad,
+            Problem { is_undecided: true, .. } => Verdict::Undecided,
+            _ => Verdict::Good,
+        };
+        self.problems.iter().map(of_problem).max().unwrap_or(Verdict::Good)
     }
 
     /// Prints its problems, and whether it has passed.

@@ -90,16 +90,29 @@ enum Command {
     Completions(completions::Options),
 }
 
-/// The result of a check.
+/// The result of a check. That of several checks is the greatest.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Verdict {
     Good,
-    Bad,
-    /// Undecided within the limits.
+    /// Nothing has failed, but the check proves too little.
     Undecided,
+    Bad,
     /// Some input is invalid, and its errors have been printed.
     Invalid,
     /// Ctrl-C has stopped the work, and what it had found has been printed.
     Interrupted,
+}
+
+impl Verdict {
+    /// The word in JSON.
+    fn word(self) -> &'static str {
+        match self {
+            Verdict::Good => "passed",
+            Verdict::Undecided | Verdict::Interrupted => "undecided",
+            Verdict::Bad => "failed",
+            Verdict::Invalid => "invalid",
+        }
+    }
 }
 
 /// The command line as a program.

@@ -8,11 +8,12 @@ use crate::sim::full_verdict::FullVerdict;
 pub fn as_json(verdicts: &[FullVerdict]) -> Value {
     let one = |verdict: &FullVerdict| {
         let found = verdict.finding.as_ref().map(|finding| finding.because.as_str());
+        let doubt = verdict.doubt().map(ToString::to_string);
         json!({
             "property": verdict.property.id,
             "state": verdict.state(),
             "promised": verdict.is_promised,
-            "because": found.or(verdict.waiver),
+            "because": found.or(doubt.as_deref()).or(verdict.waiver),
         })
     };
     verdicts.iter().map(one).collect()

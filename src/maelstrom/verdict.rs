@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::driver::Tested;
 use super::last_polls;
 use crate::protocols::blocks::phrases::counted;
+use crate::sim::doubt::Doubt;
 use crate::sim::session::{Call, Outcome, Session};
 use interleave_user_code::is_miss;
 
@@ -117,11 +118,12 @@ impl Tested {
                 "no `{kind}` succeeds, which may be chance; try a higher `--rate`"
             ));
         }
-        if self.has_given_up || self.run.full_verdicts().iter().any(|verdict| !verdict.is_promised)
-        {
-            return Some(
-                "a part of the history is too complex to judge; try a lower `--concurrency`".into(),
-            );
+        match &self.doubt {
+            Some(Doubt::Lasting(why)) => {
+                return Some(format!("{why}; try a lower `--concurrency`"));
+            }
+            Some(doubt) => return Some(doubt.to_string()),
+            None => {}
         }
         let failed = calls
             .iter()

@@ -11,7 +11,7 @@ use yew::{hook, use_effect_with, use_state};
 
 use crate::check::Limits;
 use crate::player::scene::Scene;
-use crate::scenario::run::{Outcome, Position, Runner};
+use crate::scenario::run::{Conclusion, Outcome, Position, Runner};
 use crate::scenario::{FullScenario, LANES, parse_full};
 use crate::sim::session::Watch;
 use crate::types::Time;
@@ -23,6 +23,8 @@ pub const SLICE_MS: f64 = 5.0;
 pub const PAUSE_MS: f64 = 15.0;
 /// The maximum work for one check of the clients' history.
 const LIMITS: Limits = Limits { states: 20_000 };
+/// A position that no run reaches.
+const NEVER: Position = Position { step: u64::MAX, at: Time::MAX };
 
 /// An `expect` line.
 #[derive(Clone, Debug, PartialEq)]
@@ -31,13 +33,11 @@ pub struct Expectation {
     pub line: u32,
     /// What is expected.
     pub text: String,
-    /// Why it checks nothing, such as for a property that is not promised.
-    pub warning: Option<String>,
     /// The outcome in each run that the line applies to: one run, or both of two.
     outcomes: Vec<LaneOutcome>,
 }
 
-/// An outcome, and the index of its run. It stays undecided until the run in the background has ended.
+/// An outcome, and the index of its run. No run reaches it until the one in the background has ended.
 type LaneOutcome = (usize, Outcome);
 
 /// The state of an expectation at one position.
@@ -47,6 +47,8 @@ pub enum Status {
     Met,
     /// Its outcome is not certain yet.
     Pending,
+    /// The run has neither confirmed nor refuted it.
+    Undecided,
     /// It has failed.
     Failed,
 }
@@ -57,6 +59,7 @@ impl Status {
         match self {
             Status::Met => "met",
             Status::Pending => "pending",
+            Status::Undecided => "undecided",
             Status::Failed => "failed",
         }
     }
@@ -66,6 +69,7 @@ impl Status {
         match self {
             Status::Met => "✓",
             Status::Pending => "○",
+            Status::Undecided => "?",
             Status::Failed => "✗",
         }
     }
@@ -75,10 +79,11 @@ impl Status {
         let beside = scene.beside.as_deref().filter(|_| scene.lane != *lane);
         let scene = beside.unwrap_or(scene);
         let here = Position { step: scene.step, at: scene.now };
-        match (&outcome.decided, &outcome.failure) {
-            (Some(decided), None) if decided.reached_at(here) => Status::Met,
-            (Some(decided), Some(_)) if decided.reached_at(here) => Status::Failed,
-            _ => Status::Pending,
+        match outcome.conclusion {
+            _ if !outcome.since.reached_at(here) => Status::Pending,
+            Conclusion::Holds => Status::Met,
+            Conclusion::Undecided(_) => Status::Undecided,
+            Conclusion::Fails(_) => Status::Failed,
         }
     }
 }
@@ -92,7 +97,7 @@ impl Expectation {
             let (lane, Outcome { line, text, .. }) = &outcomes[0];
             let one = outcomes.len() < runs;
             let text = if one { format!("{} {text}", LANES[*lane]) } else { text.clone() };
-            Expectation { line: *line, text, warning: None, outcomes: outcomes.to_vec() }
+            Expectation { line: *line, text, outcomes: outcomes.to_vec() }
         };
         lines.map(expectation).collect()
     }
@@ -103,19 +108,17 @@ impl Expectation {
         states.max().unwrap_or(Status::Pending)
     }
 
-    /// Returns why it has failed, with the run that failed if it speaks of two.
+    /// Returns why it has failed or is undecided, with the run if it speaks of two.
     pub fn failure(&self, scene: &Scene) -> Option<String> {
-        let mut outcomes = self.outcomes.iter();
-        let (lane, outcome) =
-            outcomes.find(|outcome| Status::of(outcome, scene) == Status::Failed)?;
-        let why = outcome.failure.clone()?;
+        let status = Some(self.status(scene)).filter(|status| *status > Status::Pending)?;
+        let (lane, outcome) = self.outcomes.iter().find(|it| Status::of(it, scene) == status)?;
+        let why = outcome.conclusion.reason()?.replace('`', "");
         Some(if self.outcomes.len() > 1 { format!("{} run: {why}", LANES[*lane]) } else { why })
     }
 
-    /// Returns the time since which the outcome is certain, if it ever is.
+    /// Returns the time since which the outcome is certain, once that is known.
     pub fn decided_at(&self) -> Option<Time> {
-        let times = self.outcomes.iter().map(|(_, outcome)| Some(outcome.decided?.at));
-        times.collect::<Option<Vec<_>>>()?.into_iter().max()
+        self.outcomes.iter().map(|(_, it)| it.since.at).max().filter(|at| *at != NEVER.at)
     }
 }
 
@@ -142,13 +145,13 @@ pub fn use_expectations(text: Rc<str>) -> Rc<Vec<Expectation>> {
     if *of == text { list.clone() } else { Rc::default() }
 }
 
-/// Returns the expectations with undecided outcomes.
+/// Returns the expectations with pending outcomes.
 fn pending(scenario: &FullScenario) -> Vec<Expectation> {
     let lanes = scenario.lanes().enumerate();
     let all = lanes.flat_map(|(lane, scenario)| {
         scenario.expects.iter().map(move |expect| {
             let (line, text) = (expect.line, expect.text.clone());
-            (lane, Outcome { line, text, failure: None, decided: None })
+            (lane, Outcome { line, text, conclusion: Conclusion::Holds, since: NEVER })
         })
     });
     Expectation::of_lines(all.collect(), scenario.lanes().count())
@@ -159,7 +162,6 @@ struct Evaluation {
     runs: usize,
     runners: Vec<(usize, Runner)>,
     done: Vec<LaneOutcome>,
-    warnings: Vec<(u32, String)>,
 }
 
 impl Evaluation {
@@ -168,7 +170,7 @@ impl Evaluation {
         let start =
             |(lane, _)| Some((lane, Runner::of_lane(&scenario, lane, Watch::PROPERTIES).ok()?));
         let (runs, done) = (scenario.lanes().count(), Vec::new());
-        Evaluation { runs, runners: lanes.filter_map(start).collect(), done, warnings: Vec::new() }
+        Evaluation { runs, runners: lanes.filter_map(start).collect(), done }
     }
 
     /// Runs a slice, then the next one after a pause, while `current` is true. Publishes the outcomes
@@ -189,13 +191,7 @@ impl Evaluation {
             let (lane, runner) = self.runners.pop().expect("it was the last one");
             let full = runner.finish_full(&LIMITS);
             self.done.extend(full.report.outcomes.into_iter().map(|outcome| (lane, outcome)));
-            self.warnings.extend(full.empty_expectations);
         }
-        let mut list = Expectation::of_lines(self.done, self.runs);
-        for expectation in &mut list {
-            let own = self.warnings.iter().find(|(line, _)| *line == expectation.line);
-            expectation.warning = own.map(|(_, warning)| warning.clone());
-        }
-        publish(list);
+        publish(Expectation::of_lines(self.done, self.runs));
     }
 }

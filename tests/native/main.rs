@@ -73,6 +73,7 @@ mod own_code;
 mod own_courses;
 mod own_lessons;
 mod translations;
+mod outcomes;
 mod outlook;
 mod overlaps;
 mod overload;

@@ -36,13 +36,11 @@ fn reason(text: &str, property: &str) -> String {
 }
 
 #[test]
-fn check_passes_an_expectation_that_is_not_promised_and_says_so() {
+fn check_says_which_properties_are_not_promised() {
     let because = "with `acks=1`, only the leader has to store a record";
     let sentence = format!("acknowledged_kept is not promised, because {because}");
     let output = interleave_with(&["check", "-"], LOSS.as_bytes());
-    let errors = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success() && out(&output).contains(&sentence), "{output:?}");
-    assert!(errors.contains(&format!("warning: line 11 checks nothing: {sentence}")), "{errors}");
 
     let kept = json!({
         "property": "acknowledged_kept", "state": "not promised", "promised": false, "because": because,

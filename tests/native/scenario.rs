@@ -350,7 +350,7 @@ fn an_outcome_names_the_position_since_which_it_is_certain() {
                 expect history linearizable\n\
                 until 1s\n";
     let report = run(&good(text)).expect("it starts");
-    let decided = |place: usize| report.outcomes[place].decided.expect("it is certain");
+    let decided = |place: usize| report.outcomes[place].since;
     assert_eq!(decided(0), decided(1), "the same election decides both");
     assert!(decided(0).at > 50_000 && decided(0).step > 0);
     assert_eq!((decided(2).at, decided(3).at), (50_000, 500_000));

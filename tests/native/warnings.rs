@@ -100,15 +100,6 @@ fn a_delay_needs_a_clock() {
 
 #[test]
 fn a_history_without_answers_confirms_no_model() {
-    let found = warnings("check", UNANSWERED);
-    for line in [7, 8] {
-        let why = "the history is undecided, because no call succeeded";
-        assert!(found.contains(&format!("line {line} checks nothing: {why}.")), "{found:?}");
-    }
     let printed = out(&interleave_with(&["run", "-"], UNANSWERED.as_bytes()));
     assert!(printed.contains("history   undecided"), "{printed}");
-
-    let refuted = UNANSWERED.replace("history eventual", "history not eventual");
-    let output = interleave_with(&["check", "-"], refuted.as_bytes());
-    assert!(!output.status.success() && out(&output).contains("Undecided"), "{output:?}");
 }

@@ -5,10 +5,13 @@
 //! file; a published one never changes.
 
 use super::read::read_full;
-use super::{FullLesson, link};
+use super::{FullLesson, Step, link};
 
 /// The edition of a course that names none. Courses could not name one while it was the latest.
 pub const UNNAMED: u32 = 2;
+
+/// The last edition in which code passed a task whenever no run had a violation.
+const LAST_LENIENT: u32 = 6;
 
 /// All versions, the oldest first.
 pub const ALL: &[Kept] = include!(concat!(env!("OUT_DIR"), "/editions.rs"));
@@ -53,6 +56,15 @@ pub fn latest() -> u32 {
 /// Returns the version with a fingerprint.
 pub fn find(fingerprint: &str) -> Option<&'static Kept> {
     ALL.iter().rfind(|kept| kept.fingerprint == fingerprint)
+}
+
+/// Lets the code tasks of an early edition accept all solutions that they accepted then.
+pub(crate) fn mark_lenient_tasks(lesson: &mut FullLesson) {
+    if lesson.steps.iter().any(Step::has_code_task)
+        && find(&lesson.fingerprint()).is_some_and(|kept| kept.edition <= LAST_LENIENT)
+    {
+        lesson.lesson.steps.iter_mut().for_each(|step| step.is_lenient = step.has_code_task());
+    }
 }
 
 /// Returns a lesson as an edition has it. A lesson that was added later has its first version.

@@ -126,6 +126,9 @@ pub struct Step {
     /// The line of the file at which its scenario begins.
     #[serde(default)]
     pub scenario_line: usize,
+    /// True for a code task of an edition whose tests had no outcome *undecided*.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_lenient: bool,
 }
 
 impl Step {

@@ -11,6 +11,8 @@ pub struct Problem {
     pub line: usize,
     /// False if the step works, but could teach better.
     pub is_error: bool,
+    /// True for advice about a check that has come to no result.
+    pub is_undecided: bool,
     /// What is wrong.
     pub message: String,
 }
@@ -18,11 +20,11 @@ pub struct Problem {
 impl Problem {
     #[doc(hidden)]
     pub fn error(line: usize, message: impl Into<String>) -> Problem {
-        Problem { line, is_error: true, message: message.into() }
+        Problem { line, is_error: true, is_undecided: false, message: message.into() }
     }
 
     pub(super) fn advice(line: usize, message: impl Into<String>) -> Problem {
-        Problem { line, is_error: false, message: message.into() }
+        Problem { line, is_error: false, is_undecided: false, message: message.into() }
     }
 }
 
@@ -50,5 +52,5 @@ pub(super) fn by_line(mut problems: Vec<Problem>) -> Vec<Problem> {
 /// Returns the error of a released function. It names the `successor` that reads the file.
 pub(super) fn refusal(unsupported: &Unsupported, successor: &str) -> Problem {
     let message = unsupported.refusal(successor).message;
-    Problem { line: unsupported.line as usize, is_error: true, message }
+    Problem::error(unsupported.line as usize, message)
 }

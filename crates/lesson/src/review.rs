@@ -17,7 +17,7 @@ pub use super::problem::Problem;
 use super::problem::by_line;
 use super::runs::advance;
 use super::{Answers, Exercise, FullLesson, Lesson, Prediction, Step, Suggestion, Task};
-use interleave_analysis::fuzz::user_code::Progress;
+use interleave_analysis::fuzz::user_code::{Progress, Rigour};
 use interleave_check::turns::finish;
 use interleave_model::types::{SECOND, Span, Time};
 use interleave_scenario::diagnostic::Diagnostic;
@@ -129,15 +129,28 @@ impl Review<'_> {
     async fn with_code_tested(mut self, progress: &Cell<Progress>) -> Vec<Problem> {
         let is_sound =
             self.lines.intact == Intact::All && !self.problems.iter().any(|it| it.is_error);
-        let Some(task) = CodeTask::of(self.step).filter(|_| is_sound) else { return self.problems };
+        let Some(mut task) = CodeTask::of(self.step).filter(|_| is_sound) else {
+            return self.problems;
+        };
         if task.is_solved_by(&task.start, progress).await {
             self.error(self.block(), "the code survives before the reader changes anything");
         }
-        if let Some(solution) = &task.solution
-            && let Ok(Some(Refutation { why, .. })) | Err(why) =
-                task.refute_watched(solution, progress).await
-        {
-            self.error(self.line("solution", 0), format!("the solution fails: {why}"));
+        if task.plan.rigour == Rigour::Task {
+            task.plan.rigour = Rigour::Full;
+        }
+        if let Some(solution) = &task.solution {
+            let line = self.line("solution", 0);
+            match task.refute_watched(solution, progress).await {
+                Ok(None) => {}
+                Ok(Some(Refutation { why, is_undecided: true, .. })) => {
+                    let advice =
+                        Problem::advice(line, format!("the solution does not pass: {why}"));
+                    self.problems.push(Problem { is_undecided: true, ..advice });
+                }
+                Ok(Some(Refutation { why, .. })) | Err(why) => {
+                    self.error(line, format!("the solution fails: {why}"));
+                }
+            }
         }
         by_line(self.problems)
     }

@@ -30,6 +30,7 @@ const PRELUDE: &[(&str, &str)] = &[
     ("console.js", include_str!("prelude/console.js")),
     ("changes.js", include_str!("prelude/changes.js")),
     ("invariants.js", include_str!("prelude/invariants.js")),
+    ("evidence.js", include_str!("prelude/evidence.js")),
     ("observer.js", include_str!("prelude/observer.js")),
     ("main.js", include_str!("prelude/main.js")),
 ];

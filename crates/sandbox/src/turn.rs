@@ -87,6 +87,21 @@ pub enum Observation {
     Invariant { name: Rc<str>, source: Rc<str>, line: Option<u32> },
     /// How the shown values have changed, and which part of the turn's fuel it took to find out.
     Values { changes: Option<Rc<str>>, fuel: u64 },
+    /// What an observer has learned about the invariant or the field with this name.
+    Evidence(Evidence, Rc<str>),
+}
+
+/// Whether invariants check anything. An observer reports each fact once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Evidence {
+    /// The invariant exists.
+    Declared,
+    /// It has returned a boolean or asserted something, given at least one node.
+    Decided,
+    /// An invariant has read a field that is missing: of a node, or within its values.
+    Missed { is_within: bool },
+    /// A node has shown that field.
+    Shown { is_within: bool },
 }
 
 /// Why a process has stopped for good. Lines and columns count from 1.

@@ -12,7 +12,7 @@ use super::limits::{
     EFFECTS_PER_EVENT, JSON_BYTES, KIB, LABEL_CHARS, LOGS_PER_EVENT, MIB, SHOWN_ITEMS, TEXT_CHARS,
 };
 use super::program::{Program, Role};
-use super::turn::{Boot, Clocks, Effect, Fault, Input, News, Observation, Shown};
+use super::turn::{Boot, Clocks, Effect, Evidence, Fault, Input, News, Observation, Shown};
 
 /// Of a longer record, this much shows that one of its fields is too long.
 pub const RECORD_BYTES: usize = MIB + KIB;
@@ -115,6 +115,17 @@ impl Output {
             "invariant" => {
                 let (name, source) = (cut(first, LABEL_CHARS), limited("an invariant", second)?);
                 Effect::Observed(Observation::Invariant { name: name.into(), source, line: line() })
+            }
+            "evidence" => {
+                let is_within = first.ends_with(" within");
+                let evidence = match first.split(' ').next() {
+                    Some("declared") => Evidence::Declared,
+                    Some("decided") => Evidence::Decided,
+                    Some("missed") => Evidence::Missed { is_within },
+                    Some("shown") => Evidence::Shown { is_within },
+                    _ => return Err(tampered()),
+                };
+                Effect::Observed(Observation::Evidence(evidence, cut(second, LABEL_CHARS).into()))
             }
             "values" if first.len() > MIB => {
                 return Err("its values change by more than 1 MiB".to_string().into());

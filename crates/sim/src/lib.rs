@@ -36,7 +36,7 @@ pub use basics::{chunks, digest, rng};
 
 mod description;
 pub use description::{
-    action, command, full_verdict, info, keys, load, region, roles, statement, verdict,
+    action, command, doubt, full_verdict, info, keys, load, region, roles, statement, verdict,
 };
 
 mod machine;

@@ -14,6 +14,7 @@ use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
 use interleave_model::view::Panel;
 use interleave_sandbox::Fault;
 use interleave_sim::chunks::Chunks;
+use interleave_sim::doubt::Doubt;
 use interleave_sim::info::Params;
 use interleave_sim::protocol::{ObservedCall, Phase, Protocol};
 use interleave_sim::truth::Truth;
@@ -28,6 +29,15 @@ pub const UNSEEN: &str = "not polled";
 /// The messages are counted after every so many calls. With fewer, timers would decide the count.
 pub const COUNTED_CALLS: u64 = 100;
 
+const NO_ANSWER: Doubt = Doubt::Unproven("no request has been answered");
+const NEVER_SETTLED: Doubt =
+    Doubt::Untested("no read came after an update had had the time `settle` without faults");
+const ONLY_LATE: Doubt = Doubt::Unproven(
+    "a read misses an old update, which the lossy or slow network may only have delayed",
+);
+const FEW_CALLS: Doubt =
+    Doubt::Untested("messages are counted after 100 operations without faults");
+
 /// What the clients have seen.
 #[derive(Clone)]
 pub struct Monitor<W: Workload> {
@@ -41,6 +51,8 @@ pub struct Monitor<W: Workload> {
     messages: Option<[u64; 2]>,
     /// For each client, its latest request that has got an indefinite error, and that error.
     errors: BTreeMap<NodeId, (u64, String)>,
+    /// When the first update was acknowledged.
+    first_update: Option<Time>,
     invariants: Invariants,
     is_like_maelstrom: bool,
 }
@@ -53,9 +65,18 @@ impl<W: Workload> Default for Monitor<W> {
             latencies: Chunks::new(),
             messages: None,
             errors: BTreeMap::new(),
+            first_update: None,
             invariants: Invariants::default(),
             is_like_maelstrom: false,
         }
+    }
+}
+
+/// Raises the doubts with which every run starts.
+pub fn doubt<W: Workload>(verdicts: &mut Verdicts) {
+    verdicts.doubts(Property::FewMessages).raise(FEW_CALLS);
+    if W::HAS_UPDATES_TO_LOSE {
+        verdicts.doubts(Property::NothingLost).raise(NEVER_SETTLED);
     }
 }
 
@@ -89,7 +110,8 @@ impl<W: Workload> Monitor<W> {
     ) {
         let (names, now) = (truth.names(), truth.now());
         let server = terms.server_of(client, names);
-        let situation = Situation { terms, truth, client, server, called_at };
+        let is_strict = Param::STRICT.get(params);
+        let situation = Situation { terms, is_strict, truth, client, server, called_at };
         let (who, whom) = (&names.name(client), &names.name(server));
         let settled = situation.settled();
         let call = Call { client: who, server: whom, op, called_at, now, settled };
@@ -108,6 +130,7 @@ impl<W: Workload> Monitor<W> {
             Phase::Sent => {
                 self.is_like_maelstrom = Param::LIKE_MAELSTROM.get(params);
                 self.messages.get_or_insert_with(|| [truth.server_messages(); 2]);
+                verdicts.doubts(Property::RightAnswers).raise(NO_ANSWER);
                 return checker.begin(&call);
             }
             Phase::Abandoned => return,
@@ -129,6 +152,12 @@ impl<W: Workload> Monitor<W> {
             }
             Phase::Answered(out) => {
                 self.latencies.push(now - called_at);
+                verdicts.doubts(Property::RightAnswers).dispel(NO_ANSWER);
+                if W::HAS_UPDATES_TO_LOSE && W::is_like_probe(params, op) {
+                    situation.weigh_read(checker, (&call, out), self.first_update, verdicts);
+                } else {
+                    self.first_update.get_or_insert(now);
+                }
                 (checker.answer(&call, out), None)
             }
         };
@@ -140,7 +169,7 @@ impl<W: Workload> Monitor<W> {
                 Some((Property::RightAnswers, why))
             }
             Anomaly::Undecided(why) => {
-                verdicts.allow_breach(Property::RightAnswers, why);
+                verdicts.doubts(Property::RightAnswers).raise(Doubt::Lasting(why));
                 None
             }
         });
@@ -156,7 +185,11 @@ impl<W: Workload> Monitor<W> {
         self.messages = self.messages.map(|[first, _]| [first, truth.server_messages()]);
         let (calls, most) = (self.calls, terms.messages);
         let is_due = calls.is_multiple_of(COUNTED_CALLS) && truth.quiet_since().is_none();
-        if is_due && self.sent() > most * calls && situation.is_whole() {
+        if !is_due || !situation.is_whole() {
+            return;
+        }
+        verdicts.doubts(Property::FewMessages).dispel(FEW_CALLS);
+        if self.sent() > most * calls {
             verdicts.report(Property::FewMessages, &[], || {
                 let each = tenths(self.sent(), calls);
                 format!(
@@ -190,6 +223,7 @@ impl<W: Workload> Monitor<W> {
 #[derive(Clone, Copy)]
 struct Situation<'a> {
     terms: Terms,
+    is_strict: bool,
     truth: Truth<'a>,
     client: NodeId,
     server: NodeId,
@@ -203,19 +237,46 @@ impl Situation<'_> {
         settled.filter(|_| self.was_quiet_for(self.terms.settle) && self.is_whole())
     }
 
+    /// Records what a read shows about `nothing_lost`. On a network that never stops losing messages,
+    /// no update has to arrive in time, so a read that misses one leaves the property undecided.
+    fn weigh_read<C: Checker>(
+        self,
+        checker: &C,
+        (call, out): (&Call<'_, C::Op>, &C::Out),
+        first_update: Option<Time>,
+        verdicts: &mut Verdicts,
+    ) {
+        let doubts = verdicts.doubts(Property::NothingLost);
+        if let Some(settled) = call.settled {
+            if first_update.is_some_and(|at| at <= settled) {
+                doubts.dispel(NEVER_SETTLED);
+            }
+            doubts.dispel(ONLY_LATE);
+        } else if self.was_quiet_for(self.terms.settle)
+            && self.all_pairs(|a, b| self.truth.is_open(a, b))
+        {
+            let settled = self.called_at.checked_sub(self.terms.settle);
+            if checker.clone().answer(&Call { settled, ..*call }, out).is_err() {
+                doubts.raise(ONLY_LATE);
+            }
+        }
+    }
+
     /// Says why the server has to answer, if it has.
     fn duty(self) -> Option<&'static str> {
         let Terms { available, settle, ready_at, .. } = self.terms;
-        let has_settled = self.was_quiet_for(settle) && self.called_at >= ready_at;
+        let is_ready = self.called_at >= ready_at;
+        let has_settled = self.was_quiet_for(settle) && is_ready;
         match available {
             Available::None => None,
-            _ if !self.was_quiet_for(0) || !self.can_talk(self.client, self.server) => None,
+            _ if !self.can_talk(self.client, self.server) => None,
+            _ if ![self.client, self.server].iter().all(|it| self.was_left_alone(*it, 0)) => None,
             _ if has_settled && self.is_whole() => Some(match self.truth.quiet_since() {
                 Some(_) => "long after the last fault",
                 None => "although nothing has failed",
             }),
             Available::Total => Some("although every running node has to answer"),
-            Available::Majority if has_settled && self.has_majority() => {
+            Available::Majority if is_ready && self.has_majority() => {
                 Some("although it reaches a majority")
             }
             _ => None,
@@ -227,21 +288,42 @@ impl Situation<'_> {
         self.truth.quiet_since().is_none_or(|since| since.saturating_add(length) <= self.called_at)
     }
 
+    /// The same for the actions on one node. With `strict=off`, an action on any node counts.
+    fn was_left_alone(self, node: NodeId, length: Time) -> bool {
+        // An action at the time of the call may have come after it.
+        let is_over = |until: Time| until.saturating_add(length) < self.called_at;
+        match self.is_strict {
+            true => self.truth.disturbed_until(node).is_none_or(is_over),
+            false => self.was_quiet_for(length),
+        }
+    }
+
     fn can_talk(self, one: NodeId, other: NodeId) -> bool {
         self.truth.can_talk(one, other, self.terms.settle / 2)
     }
 
     fn is_whole(self) -> bool {
-        let servers = || self.truth.names().servers();
-        servers().all(|one| servers().all(|other| one >= other || self.can_talk(one, other)))
+        self.all_pairs(|one, other| one > other || self.can_talk(one, other))
     }
 
-    /// Returns true if the server is in a majority without faults, which no other node disturbs.
+    fn all_pairs(self, test: impl Fn(NodeId, NodeId) -> bool) -> bool {
+        let servers = || self.truth.names().servers();
+        servers().all(|one| servers().all(|other| one == other || test(one, other)))
+    }
+
+    /// Returns true if the server is in a majority that has had its time to settle, and that no other
+    /// node disturbs.
     fn has_majority(self) -> bool {
+        let settle = self.terms.settle;
+        if self.truth.unchanged_since().is_some_and(|it| it.saturating_add(settle) > self.called_at)
+        {
+            return false;
+        }
         let (inside, outside): (Vec<NodeId>, Vec<NodeId>) =
             self.truth.names().servers().partition(|it| self.can_talk(self.server, *it));
         let is_sound = |one: &NodeId| {
-            inside.iter().all(|other| self.can_talk(*one, *other))
+            self.was_left_alone(*one, settle)
+                && inside.iter().all(|other| self.can_talk(*one, *other))
                 && outside
                     .iter()
                     .all(|it| it.0 < self.terms.peers && !self.truth.is_open(*it, *one))

@@ -15,7 +15,10 @@ use super::budget::{Budget, Expense, Limits, START, effort_of};
 use super::node::{Report, State};
 use super::tables::{InvariantsOf, Property, SENTENCE_MAX};
 use interleave_model::types::{NodeId, NodeNames, Time};
-use interleave_sandbox::{Boot, Clocks, Effect, Fault, News, Observation, Process, Program, Turn};
+use interleave_sandbox::{
+    Boot, Clocks, Effect, Evidence, Fault, News, Observation, Process, Program, Turn,
+};
+use interleave_sim::doubt::{Doubt, Doubts};
 use interleave_sim::verdict::Verdicts;
 
 /// The most invariants that the code may name in a run.
@@ -49,6 +52,8 @@ pub struct Invariants {
     known: Vec<[Rc<str>; 2]>,
     /// A bit for each node whose values the observer has.
     listed: u64,
+    /// What the observer has reported in this event.
+    evidence: Vec<(Evidence, Rc<str>)>,
     budget: Budget,
     effort: u64,
     /// Only the first finding counts, so checking ends there.
@@ -68,7 +73,9 @@ impl Invariants {
             return 0;
         }
         let before = self.effort;
-        if let Err(end) = self.follow(at, state) {
+        let followed = self.follow(at, state);
+        self.weigh_evidence(at, verdicts.doubts(at.key));
+        if let Err(end) = followed {
             (self.has_ended, self.observer) = (true, None);
             match end {
                 End::Broken(why) => {
@@ -81,11 +88,39 @@ impl Invariants {
                         Fault { column: None, ..fault }.explained(&code);
                     let why = format!("an invariant stopped{}: {message}", at.in_observer(line));
                     verdicts.report(Property::CodeRuns, &[], || shortened(&why, SENTENCE_MAX));
-                    verdicts.allow_breach(at.key, "an invariant has stopped with an error");
+                    verdicts
+                        .doubts(at.key)
+                        .raise(Doubt::Lasting("an invariant has stopped with an error"));
                 }
             }
         }
         self.effort - before
+    }
+
+    fn weigh_evidence(&mut self, at: Occasion<'_>, doubts: &mut Doubts) {
+        let unshown = |is_within, name| match is_within {
+            true => Doubt::UnshownWithin(name),
+            false => Doubt::Unshown(name),
+        };
+        for (evidence, name) in std::mem::take(&mut self.evidence) {
+            match evidence {
+                Evidence::Declared => doubts.raise(Doubt::Silent(name)),
+                Evidence::Decided => doubts.dispel(Doubt::Silent(name)),
+                Evidence::Shown { is_within } => doubts.dispel(unshown(is_within, name)),
+                // A name that no invariant spells out is data, such as the id in `votes[id]`.
+                Evidence::Missed { .. } if !self.spells(at, &name) => {}
+                Evidence::Missed { is_within } => doubts.raise(unshown(is_within, name)),
+            }
+        }
+    }
+
+    /// Returns true if the source of the invariants has a word.
+    fn spells(&self, at: Occasion<'_>, name: &str) -> bool {
+        let sources = self.known.iter().map(|[_, source]| &**source);
+        let is_border = |it: char| !it.is_alphanumeric() && it != '_' && it != '$';
+        let mut words =
+            sources.chain([at.scripts.observer.code()]).flat_map(|it| it.split(is_border));
+        !name.starts_with(char::is_numeric) && words.any(|word| word == name)
     }
 
     fn follow(&mut self, at: Occasion<'_>, state: &State) -> Result<(), End> {
@@ -107,6 +142,7 @@ impl Invariants {
                 Observation::Invariant { name, source, line } => {
                     self.adopt(at, [name.clone(), source.clone()], *line)?;
                 }
+                Observation::Evidence(..) => {}
                 Observation::Values { changes, fuel } => {
                     self.charge_fuel(at, *fuel)?;
                     let Some(changes) = changes else { continue };
@@ -165,6 +201,9 @@ impl Invariants {
                     let how =
                         if text.is_empty() { at.in_observer(*line) } else { after_colon(text) };
                     return Err(End::Broken(format!("the invariant “{invariant}” is broken{how}")));
+                }
+                Effect::Observed(Observation::Evidence(evidence, name)) => {
+                    self.evidence.push((*evidence, name.clone()));
                 }
                 Effect::Log { text, .. } => self.charge(at, Expense::Stored(text.len()))?,
                 _ => {}

@@ -60,7 +60,11 @@ pub use {
     readings::{lapses_of, last_lines_of, stable_latencies_of},
 };
 #[cfg(not(target_arch = "wasm32"))]
-pub use {display::READY, tables::Timer, workloads::elle::ElleModel};
+pub use {
+    display::READY,
+    tables::Timer,
+    workloads::elle::{ElleChoice, ElleModel},
+};
 
 #[doc(hidden)]
 pub use {

@@ -86,7 +86,7 @@ interleave_sim::properties! {
             source: "Maelstrom, doc/workloads.md",
         },
         /// Each `node.invariant` holds for the values that the nodes show, and no `console.assert`
-        /// fails. Code without invariants or assertions always passes.
+        /// fails. An invariant that checks nothing leaves this undecided.
         Invariants = "invariants" {
             kind: Always,
             title: "Your own invariants",
@@ -153,7 +153,7 @@ pub const INFO: Info = Info {
     title: "",
     summary: "",
     reference: "Maelstrom, doc/workloads.md",
-    revision: 3,
+    revision: 4,
     servers: Count { default: 3, min: 1, max: 32 },
     clients: Count { default: 3, min: 0, max: 62 },
     params: Param::INFOS,

@@ -124,8 +124,12 @@ fn test(plan: &Plan, options: &Options, progress: &Progress) -> Result<(Tested, 
         }
     };
 
-    if let Some((_, unchecked)) = options.consistency().filter(|_| plan.workload.has_transactions) {
-        summary.unchecked = unchecked;
+    if let Some(choice) = options.consistency().filter(|_| plan.workload.has_transactions) {
+        if !choice.is_complete && matches!(summary.judgement, Judgement::Passed) {
+            let why = "No answer is wrong, but a part of the consistency model was not checked.";
+            summary.judgement = Judgement::Undecided(why.to_string());
+        }
+        summary.unchecked = choice.unchecked;
     }
 
     match tested.violation.as_ref().filter(|_| summary.lag.is_none() && !options.no_shrink) {

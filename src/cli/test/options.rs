@@ -20,7 +20,7 @@ use crate::scenario::{Scenario, parse_full};
 use crate::sim::action::Delay;
 use crate::types::{MILLISECOND, SECOND, Span, Time};
 use interleave_entry::WorkloadInfo;
-use interleave_user_code::ElleModel;
+use interleave_user_code::{ElleChoice, ElleModel};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -246,7 +246,7 @@ impl Options {
                 &Some(Span(settle).to_string()),
             ),
             ("topology", "topology", &self.topology),
-            ("consistency-models", "consistency", &self.consistency().map(|(word, _)| word.into())),
+            ("consistency-models", "consistency", &self.consistency().map(|it| it.word.into())),
             ("key-count", "key_count", &self.key_count),
             ("max-txn-length", "max_txn_length", &self.max_txn_length),
             ("max-writes-per-key", "max_writes_per_key", &self.max_writes_per_key),
@@ -273,7 +273,7 @@ impl Options {
     }
 
     /// The setting for the consistency models, and what a test with it does not check.
-    pub fn consistency(&self) -> Option<(&'static str, Vec<String>)> {
+    pub fn consistency(&self) -> Option<ElleChoice> {
         ElleModel::choose(&self.consistency_models, self.workload)
     }
 }

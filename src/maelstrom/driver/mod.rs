@@ -9,9 +9,10 @@ use super::last_polls::{self, LastPolls};
 use super::nemesis::{Episode, episodes};
 use super::plan::{Fault, Plan};
 use crate::check::turns::finish;
-use crate::fuzz::{Searched, Violation, first_violation, for_each_target, search_transactions};
+use crate::fuzz::{Violation, first_violation, for_each_target, judge_code};
 use crate::scenario::Scenario;
 use crate::sim::action::{Action, Target};
+use crate::sim::doubt::Doubt;
 use crate::sim::rng::{Rng, Stream};
 use crate::sim::run::Run;
 use crate::sim::session::{Outcome, Session, Setup, Watch};
@@ -63,8 +64,8 @@ pub struct Tested {
     /// When the last requests began, if there were any.
     pub settled_at: Option<Time>,
     pub was_overloaded: bool,
-    /// True if the search through all transactions has ended without a result.
-    pub has_given_up: bool,
+    /// Why the run proves too little, if it has no violation.
+    pub doubt: Option<Doubt>,
 }
 
 /// Why a test ends early.
@@ -145,18 +146,15 @@ impl Tested {
             episodes: Vec::new(),
             settled_at: None,
             was_overloaded: false,
-            has_given_up: false,
+            doubt: None,
         })
     }
 
     /// Judges all transactions together, unless the test has failed already.
     fn searched(mut self) -> Tested {
         if self.violation.is_none() {
-            match finish(search_transactions(&self.run)) {
-                Searched::Nothing => {}
-                Searched::Violation(violation) => self.violation = Some(violation),
-                Searched::GaveUp => self.has_given_up = true,
-            }
+            let (violation, doubts) = finish(judge_code(&self.run));
+            (self.violation, self.doubt) = (violation, doubts.serious().next().cloned());
         }
         self
     }

@@ -63,6 +63,9 @@ pub fn result(bench: &Rc<Workbench>, trial: &Trial, shown: Option<&Transcript>) 
     };
     match end {
         Ok(Outcome { failure: Some(it), .. }) => shown.map(|shown| failure(bench, it, shown)),
+        Ok(Outcome { undecided: Some(why), .. }) => Some(html! {
+            <div class="code-card stopped"><strong>{with_code(why)}</strong></div>
+        }),
         Ok(Outcome { nodes, .. }) => Some(survival(trial, *nodes)),
         Err(why) => Some(html! {
             <div class="code-card failed"><strong>{with_code(&as_sentence(why))}</strong></div>
@@ -116,19 +119,13 @@ fn stopped(trial: &Trial) -> Html {
 
 fn survival(trial: &Trial, nodes: u32) -> Html {
     let runs = counted(runs_done(trial), "run");
-    let undecided = u64::from(trial.progress.undecided);
     let has_grown = nodes < 5 && trial.job.plan.stages.contains(&Stage::Five);
     let nodes =
         if has_grown { format!("{nodes} or 5 nodes") } else { counted(nodes.into(), "node") };
     html! {
         <div class="code-card survived">
             <strong>{format!("The code survives {runs} on {nodes}.")}</strong>
-            <p>
-                {"Random runs can miss a rare bug."}
-                if undecided > 0 {
-                    {format!(" The answers of {} were too complex to check.", counted(undecided, "run"))}
-                }
-            </p>
+            <p>{"Random runs can miss a rare bug."}</p>
         </div>
     }
 }

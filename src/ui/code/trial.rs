@@ -65,6 +65,8 @@ pub struct Outcome {
     pub nodes: u32,
     pub cost: Vec<(String, String)>,
     pub failure: Option<Failure>,
+    /// A sentence that says why code that has survived does not pass.
+    pub undecided: Option<String>,
 }
 
 /// The same for a [`user_code::Failure`].
@@ -114,6 +116,7 @@ impl Task for Job {
                 nodes,
                 cost: it.cost,
                 failure: it.failure.map(Failure::of),
+                undecided: it.doubt.as_ref().map(user_code::undecided),
             };
             report(None, Some(end.map(outcome)));
         }
@@ -124,7 +127,7 @@ impl SoFar {
     fn of(shrinking: &Shrinking, nodes: u32) -> Option<SoFar> {
         let mut failure = Failure::of(user_code::Failure::so_far(shrinking)?);
         failure.shrunk += " Shrinking was stopped.";
-        let outcome = Outcome { nodes, cost: Vec::new(), failure: Some(failure) };
+        let outcome = Outcome { nodes, cost: Vec::new(), failure: Some(failure), undecided: None };
         Some(SoFar { words: shrinking.words()?, outcome })
     }
 }

@@ -255,11 +255,14 @@ impl Workbench {
             if let Ok(outcome) = &end {
                 match &outcome.failure {
                     Some(failure) => self.show_failure(&trial.job, failure),
+                    None if outcome.undecided.is_some() => {}
                     None => self.show_survival(&trial.code),
                 }
                 if let Some(assignment) = self.assignment() {
                     let why = outcome.failure.as_ref().map(|failure| failure.sentence.clone());
-                    assignment.onresult.emit((trial.code.clone(), why));
+                    assignment
+                        .onresult
+                        .emit((trial.code.clone(), why.or(outcome.undecided.clone())));
                 }
             }
             trial.status = Status::Ended(end);

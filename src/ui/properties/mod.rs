@@ -91,11 +91,13 @@ fn group(store: &Store, view: &Scene, kind: PropertyKind) -> Html {
 /// A property. It opens to its statement and source, and to the reason of its state.
 fn property(store: &Store, view: &Scene, verdict: &FullVerdict) -> Html {
     let property = verdict.property;
-    let word = verdict.state();
+    let (word, doubt) = (verdict.state(), verdict.doubt().map(ToString::to_string));
     let (class, state) = match (property.kind, &verdict.finding) {
         (PropertyKind::Always, Some(it)) => ("broken", format!("{word} since event {}", it.step)),
         (PropertyKind::Sometimes, Some(it)) => ("holds", format!("{word} at event {}", it.step)),
-        (PropertyKind::Always, None) if verdict.is_promised => ("holds", word.to_string()),
+        (PropertyKind::Always, None) if verdict.is_promised && doubt.is_none() => {
+            ("holds", word.to_string())
+        }
         (PropertyKind::Always, None) => ("waived", word.to_string()),
         (PropertyKind::Sometimes, None) => ("open", word.to_string()),
     };
@@ -112,13 +114,13 @@ fn property(store: &Store, view: &Scene, verdict: &FullVerdict) -> Html {
                     <i class="dot" aria-hidden="true" />
                     <span class="title">{property.title}</span>
                     <span class="state">{state}</span>
-                    if let Some(because) = verdict.waiver {
+                    if let Some(because) = doubt.as_deref().or(verdict.waiver) {
                         <small class="waiver">{format!("{lead} {}.", because.replace('`', ""))}</small>
                     }
                 </summary>
                 <p>{property.statement}</p>
                 <p class="source">{property.source}</p>
-                if let Some(finding) = &verdict.finding {
+                if let Some(finding) = verdict.finding.as_ref().or(verdict.breach.as_ref()) {
                     {reason(store, view, finding)}
                 }
             </details>
@@ -183,7 +185,7 @@ fn expected(store: &Store, view: &Scene, expectation: &Expectation) -> Html {
     let Expectation { line, text, .. } = expectation;
     let status = expectation.status(view);
     let class = match status {
-        Status::Met if expectation.warning.is_some() => "waived",
+        Status::Undecided => "waived",
         Status::Met => "holds",
         Status::Pending => "open",
         Status::Failed => "broken",
@@ -191,14 +193,11 @@ fn expected(store: &Store, view: &Scene, expectation: &Expectation) -> Html {
     let decided = expectation.decided_at().filter(|_| status != Status::Pending && !view.locked);
     html! {
             <li key={*line} {class} data-expectation={line.to_string()} data-state={status.word()}>
-                <details open={status == Status::Failed}>
+                <details open={status > Status::Pending}>
                     <summary>
                         <i class="dot" aria-hidden="true" />
                         <code class="title">{text}</code>
                         <span class="state">{status.sign()}{" "}{status.word()}</span>
-                        if let Some(warning) = &expectation.warning {
-                            <small class="waiver">{format!("It checks nothing: {}.", warning.replace('`', ""))}</small>
-                        }
                     </summary>
                     if let Some(failure) = expectation.failure(view) {
                         <p class="because">{failure}</p>

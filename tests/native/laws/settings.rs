@@ -112,13 +112,12 @@ fn a_parameter_that_is_said_to_have_no_effect_has_none() {
 }
 
 #[test]
-fn no_line_of_the_library_is_idle_and_no_expectation_is_empty() {
+fn no_line_of_the_library_is_idle() {
     for (entry, scenario) in library() {
         let idle = scenario.warnings().into_iter().find(|it| it.contains("has no effect"));
         assert_eq!(idle, None, "{}", entry.id);
         let full = entry.full_scenario().expect("a valid text");
         for report in run::run_lanes(&full).expect("it starts") {
-            assert_eq!(report.empty_expectations, [], "{}", entry.id);
             assert_eq!(report.idle_actions, [], "{}", entry.id);
         }
     }

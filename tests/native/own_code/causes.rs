@@ -372,8 +372,7 @@ fn an_indefinite_error_is_quoted_only_for_its_own_request() {
           if (req.body.echo === 'c') node.reply(req, { type: 'error', code: 1000 });
         });";
     // The fault excuses the first request, whose error comes during the second.
-    let late =
-        "own_echo available=total; at 0s c1 echo a; at 0.5s crash n3; at 1.2s c1 echo b; until 5s";
+    let late = "own_echo available=total; at 0s c1 echo a; at 0.5s pause n1 for 1ms; at 1.2s c1 echo b; until 5s";
     assert!(violations(late, code).starts_with("n1 does not answer c1's echo b in time"));
     let found = violations("own_echo; at 0s c1 echo c; until 2s", code);
     assert_eq!(found, "n1 answers c1's echo c only with error 1000, although nothing has failed");

@@ -155,7 +155,7 @@ fn an_error_in_an_invariant_has_its_line() {
         let why = &broken(&*run)[0].2;
         assert!(why.starts_with("an invariant stopped at line 5 of the invariants: "), "{why}");
         assert!(why.contains(expected), "{why}");
-        assert_eq!(run.full_verdicts().last().unwrap().state(), "not promised");
+        assert_eq!(run.full_verdicts().last().unwrap().state(), "undecided");
     }
 }
 

@@ -1,8 +1,11 @@
 //! At the end of a run, a search judges all its transactions together.
 
+use interleave::check::Limits;
 use interleave::check::turns::finish;
-use interleave::fuzz::{Searched, first_violation, search_transactions};
+use interleave::fuzz::first_violation;
 use interleave::scenario::run;
+use interleave::sim::doubt::Doubt;
+use interleave::sim::verdict::Finding;
 
 use super::{play, read, text};
 use crate::scenario_cli::{interleave_with, out};
@@ -18,6 +21,10 @@ fn reading(values: &str) -> String {
     )
 }
 
+fn search(lines: &str, code: &str) -> Result<Option<Finding>, Doubt> {
+    finish(run::search_transactions(&*play(lines, code), Limits::default()))
+}
+
 /// One transaction after the other, each depending on the one before. The last reads key 1.
 const CHAIN: &str = "own_rw_register nodes=1 consistency=serializable; at 1s c1 txn w:1:1,w:2:1; \
     at 2s c1 txn r:2,w:1:2; at 3s c1 txn r:1,w:3:1; at 4s c1 txn r:3,r:1; until 5s";
@@ -26,16 +33,13 @@ const CHAIN: &str = "own_rw_register nodes=1 consistency=serializable; at 1s c1 
 #[test]
 fn only_the_search_refutes_a_read_from_before_a_chain_of_causes() {
     let (stale, fresh) = (reading("1, 2, 1, 1"), reading("1, 2, 1, 2"));
-    assert!(matches!(finish(search_transactions(&*play(CHAIN, &fresh))), Searched::Nothing));
+    assert_eq!(search(CHAIN, &fresh), Ok(None));
 
-    let session = play(CHAIN, &stale);
-    assert_eq!(first_violation(&*session), None);
-    let Searched::Violation(violation) = finish(search_transactions(&*session)) else {
-        panic!("the search finds nothing");
-    };
+    assert_eq!(first_violation(&*play(CHAIN, &stale)), None);
+    let violation = search(CHAIN, &stale).unwrap().expect("a violation");
     assert!(violation.because.starts_with("Not serializable"), "{}", violation.because);
-    let lenient = play(&CHAIN.replace("nodes=1", "nodes=1 strict=off"), &stale);
-    assert!(matches!(finish(search_transactions(&*lenient)), Searched::Nothing));
+    assert_eq!(search(&CHAIN.replace("nodes=1", "nodes=1 strict=off"), &stale), Ok(None));
+    assert!(run::run_full(&read(&text(CHAIN, &stale))).unwrap().has_failed());
 
     for (code, expected) in [(stale, "not serializable"), (fresh, "strict_serializable")] {
         let scenario = read(&text(&format!("{CHAIN}; expect history {expected}"), &code));
@@ -46,8 +50,8 @@ fn only_the_search_refutes_a_read_from_before_a_chain_of_causes() {
 #[test]
 fn an_element_that_is_appended_twice_proves_nothing() {
     let lines = "own_list_append nodes=1; at 1s c1 txn append:1:7,append:1:7,append:1:8; at 2s c1 txn r:1; until 3s";
-    let session = play(lines, &reading("[7, 7, 8]"));
-    assert!(matches!(finish(search_transactions(&*session)), Searched::Nothing));
+    let report = run::run_full(&read(&text(lines, &reading("[7, 7, 8]")))).unwrap();
+    assert!(!report.has_failed() && !report.passed());
 }
 
 /// More transactions turn 1 into 2 than back, which only a search through all their orders shows.
@@ -58,8 +62,7 @@ fn a_search_may_give_up() {
     let lines = format!(
         "own_rw_register nodes=1 consistency=serializable; at 0s c1 txn w:0:1; {flips}; until 5s"
     );
-    let session = play(&lines, &reading("...Array(17).fill(1), ...Array(13).fill(2)"));
-    assert!(matches!(finish(search_transactions(&*session)), Searched::GaveUp));
+    assert!(search(&lines, &reading("...Array(17).fill(1), ...Array(13).fill(2)")).is_err());
 }
 
 /// The nodes never hear of each other's appends. Where dirty reads are allowed, no single answer proves that.

@@ -19,9 +19,7 @@ use interleave_sim::recovery::UNUSABLE;
 use interleave_sim::session::{LinkConditions, Recovery, Session, Watch};
 use interleave_sim::{HistoryChecker, RecoveryChecker};
 
-/// How many states the checker may try for a short history.
-const HISTORY_STATES: u64 = 20_000;
-/// How many states it may try for each call of a long history.
+/// How many states the checker may try for each call, beyond its usual limit.
 const STATES_PER_CALL: u64 = 200;
 /// From this many actions on, a run counts as long.
 const LONG_SCRIPT: u64 = 500;
@@ -29,7 +27,7 @@ const LONG_SCRIPT: u64 = 500;
 /// The result of one seed's run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// True if the clients' history was too large to check.
+    /// True if the run or the clients' history was too large to check.
     pub undecided: bool,
     /// How many events there were.
     pub steps: u64,
@@ -96,16 +94,17 @@ pub fn judge(scenario: &Scenario) -> Result<Found, String> {
 /// The same as [`judge`], and says which checks came to a verdict.
 pub fn examine(scenario: &Scenario) -> Result<Examination, String> {
     let mut session = scenario.start(Watch::PROPERTIES)?;
-    let _ = run::advance(&mut *session, scenario.until);
+    let mut undecided = run::advance(&mut *session, scenario.until).is_err();
     let mut violation = first_violation(&*session);
 
-    let (mut undecided, mut history_judged) = (false, false);
+    let mut history_judged = false;
     if violation.is_none() && scenario.setup.clients.key && scenario.names().clients > 0 {
         let calls = session.last_calls().0 as u64;
-        let limits = check::Limits { states: HISTORY_STATES.max(STATES_PER_CALL * calls) };
+        let limits =
+            check::Limits { states: check::Limits::default().states + STATES_PER_CALL * calls };
         let work = session.judge_with(HistoryChecker::link(), session.promise(), limits);
         let judgement = check::turns::finish(work);
-        undecided = judgement.kept.is_none() && !judgement.needs_calls;
+        undecided |= judgement.kept.is_none() && !judgement.needs_calls;
         history_judged = calls > 0 && judgement.kept.is_some();
         if judgement.kept == Some(false) {
             let kind = ViolationKind::History(judgement.promise);

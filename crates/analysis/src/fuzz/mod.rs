@@ -49,8 +49,7 @@ pub use requests::operation;
 #[cfg(not(target_arch = "wasm32"))]
 #[doc(hidden)]
 pub use {
-    code::Searched, code::search_transactions, designs::design_lines, judge::first_violation,
-    targets::for_each_target,
+    code::judge_code, designs::design_lines, judge::first_violation, targets::for_each_target,
 };
 
 use designs::Range;

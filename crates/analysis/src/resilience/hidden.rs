@@ -72,7 +72,7 @@ pub fn not_guaranteed(full: &FullScenario, lane: usize) -> Vec<(String, &'static
 
 /// A clause for each property that has failed without being promised, and for a warning on the stage.
 pub fn breaches(run: &dyn Session) -> Vec<String> {
-    let breached = run.full_verdicts().into_iter().filter(|it| it.has_used_waiver);
+    let breached = run.full_verdicts().into_iter().filter(|it| it.breach.is_some());
     let words = breached.map(|it| Goal::Property(it.property).words());
     let clauses = words.map(|words| format!("breaks “{words}”, which is not promised"));
     let warning = run.board().remark.filter(|it| matches!(it.tone, Tone::Trying | Tone::Violated));

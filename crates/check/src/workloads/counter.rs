@@ -1,12 +1,12 @@
 //! Counters: a read is the sum of some additions, among them all that have settled.
 
 use super::shared_map::SharedMap;
+use super::subset_sum::is_sum;
 use super::{Anomaly, Call, Checker};
 use interleave_model::spec::workloads::GrowOp;
 use interleave_model::types::Time;
 
-/// With more additions in doubt, only the least and the greatest sum are checked.
-pub const DOUBTFUL_MAX: i64 = 10;
+const TOO_MANY_SUMS: &str = "the additions that a read may have missed have too many sums to try";
 
 #[derive(Clone, Default)]
 pub struct CounterChecker {
@@ -17,6 +17,9 @@ pub struct CounterChecker {
     log: SharedMap<(Time, i64), (i64, Totals)>,
     /// How many additions of each delta have no answer.
     open: SharedMap<i64, usize>,
+    /// The greatest common divisor of all deltas, and the greatest distance of a delta from 0.
+    unit: i64,
+    largest: i64,
 }
 
 /// Some additions other than 0.
@@ -44,6 +47,8 @@ impl Checker for CounterChecker {
             && delta != 0
         {
             self.sent.add(delta, 1);
+            self.unit = gcd(self.unit, delta.abs());
+            self.largest = self.largest.max(delta.abs());
             *self.open.or_insert_with(delta, || 0) += 1;
         }
     }
@@ -75,34 +80,42 @@ impl Checker for CounterChecker {
 
 impl CounterChecker {
     fn read(&self, call: &Call<'_, GrowOp>, value: i64) -> Result<(), Anomaly> {
-        let recent = || self.log.iter_from((call.settled.map_or(0, |at| at + 1), 0)).map(|it| it.1);
-        let settled = recent().next().map_or(self.acknowledged, |(_, before)| before);
+        let mut recent = self.log.iter_from((call.settled.map_or(0, |at| at + 1), 0));
+        let settled = recent.next().map_or(self.acknowledged, |(_, (_, before))| *before);
         let (sent, total) = (self.sent, settled.positive + settled.negative);
         let possible = settled.positive + sent.negative..=sent.positive + settled.negative;
-        let is_in_gap = || {
-            let open =
-                self.open.iter().flat_map(|&(delta, count)| std::iter::repeat_n(delta, count));
-            let doubtful = recent().map(|(delta, _)| delta).chain(open);
-            sent.count - settled.count <= DOUBTFUL_MAX
-                && !is_sum(value - total, &Vec::from_iter(doubtful))
-        };
 
         let reads = format!("{} reads {value} at {}", call.client, call.server);
+        let impossible =
+            || Anomaly::Wrong(format!("{reads}, which the additions cannot add up to"));
         if value > sent.positive {
             Err(Anomaly::Wrong(format!("{reads}, but clients have added only {}", sent.positive)))
-        } else if value >= sent.negative && !possible.contains(&value) {
+        } else if value < sent.negative {
+            Err(impossible())
+        } else if !possible.contains(&value) {
             let long = call.long();
             Err(Anomaly::Lost(format!("{reads}, {long}after a total of {total} was acknowledged")))
-        } else if value < sent.negative || is_in_gap() {
-            Err(Anomaly::Wrong(format!("{reads}, which the additions cannot add up to")))
         } else {
-            Ok(())
+            let can_miss = self.can_miss(sent.positive + sent.negative - value, settled);
+            can_miss.ok_or(Anomaly::Undecided(TOO_MANY_SUMS))?.then_some(()).ok_or_else(impossible)
         }
+    }
+
+    /// Returns whether some additions that have not settled add up to `missed`, if that can be decided.
+    fn can_miss(&self, missed: i64, settled: Totals) -> Option<bool> {
+        let unit = self.unit.max(1);
+        if missed % unit != 0 {
+            return Some(false);
+        }
+        // A read mostly misses the latest additions, so these come first.
+        let open = self.open.iter().flat_map(|&(delta, count)| std::iter::repeat_n(delta, count));
+        let recent = self.log.iter().rev().take((self.acknowledged.count - settled.count) as usize);
+        let deltas = open.chain(recent.map(|(_, (delta, _))| *delta)).map(|delta| delta / unit);
+        let bounds = [self.sent.negative - settled.negative, self.sent.positive - settled.positive];
+        is_sum(missed / unit, deltas, bounds.map(|it| it / unit), self.largest / unit)
     }
 }
 
-/// Returns true if some of the numbers add up to `sum`.
-fn is_sum(sum: i64, numbers: &[i64]) -> bool {
-    let Some((first, rest)) = numbers.split_first() else { return sum == 0 };
-    is_sum(sum - first, rest) || is_sum(sum, rest)
+fn gcd(one: i64, other: i64) -> i64 {
+    if other == 0 { one } else { gcd(other, one % other) }
 }

@@ -3,21 +3,19 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use super::register::Register;
 use super::shared_map::SharedMap;
 use super::{Anomaly, Call, Checker};
-use crate::history::{History, Outcome};
-use crate::linearizability::{Conflict, Limits, Verdict, linearizability};
+use crate::history::{History, Interval, Outcome};
+use crate::linearizability::{Conflict, Verdict};
 use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Service};
 
-/// Each answer starts a new search, so both the history of a key and the search must be short.
-pub const CALLS_MAX: usize = 400;
-const LIMITS: Limits = Limits { states: 20_000 };
-const TOO_LONG: &str = "a key has too many calls to judge while the run goes on";
+const TOO_MANY_ORDERS: &str = "the calls on a key have too many possible orders to try";
 
 #[derive(Clone, Default)]
 pub struct KeyValueChecker {
-    /// `None` for a key that is no longer judged.
-    keys: SharedMap<Rc<str>, Option<Rc<History<KeyValue>>>>,
+    /// `None` for a key whose calls are known to have no order, or too many to try.
+    keys: SharedMap<Rc<str>, Option<Register>>,
     /// The index of each client's last call in the history of its key.
     last: BTreeMap<String, usize>,
     /// Orders beginnings and answers, of which several may share a microsecond.
@@ -38,11 +36,11 @@ impl KeyValueChecker {
         key: Rc<str>,
         finding: impl FnOnce(&History<KeyValue>, &Conflict) -> String,
     ) -> Result<(), Anomaly> {
-        let Some(history) = self.keys[key.clone()].as_deref() else { return Ok(()) };
-        let anomaly = match linearizability(history, &LIMITS) {
+        let Some(register) = &mut self.keys[key.clone()] else { return Ok(()) };
+        let anomaly = match register.search(&key) {
             Verdict::Linearizable(_) => return Ok(()),
-            Verdict::Undecided(_) => Anomaly::Undecided(TOO_LONG),
-            Verdict::NotLinearizable(conflict) => Anomaly::Wrong(finding(history, &conflict)),
+            Verdict::Undecided(_) => Anomaly::Undecided(TOO_MANY_ORDERS),
+            Verdict::NotLinearizable(it) => Anomaly::Wrong(finding(&register.history(), &it)),
         };
         self.keys.insert(key, None);
         Err(anomaly)
@@ -55,17 +53,17 @@ impl Checker for KeyValueChecker {
 
     fn begin(&mut self, call: &Call<'_, KeyValueOp>) {
         self.position += 1;
-        let history = self.keys.or_insert_with(key(call), || Some(Rc::default()));
-        history.take_if(|history| history.calls().len() == CALLS_MAX);
-        if let Some(history) = history {
-            let place = Rc::make_mut(history).call(call.client, call.op.clone(), self.position);
+        if let Some(register) = self.keys.or_insert_with(key(call), || Some(Register::default())) {
+            let (client, op, called_at) = (call.client.into(), call.op.clone(), self.position);
+            let place =
+                register.call(Interval { client, op, called_at, outcome: Outcome::Unknown });
             self.last.insert(call.client.to_string(), place);
         }
     }
 
     fn refuse(&mut self, call: &Call<'_, KeyValueOp>) -> Result<(), Anomaly> {
-        if let Some(history) = self.keys[key(call)].as_mut().map(Rc::make_mut) {
-            history.close(self.last[call.client], Outcome::Refused);
+        if let Some(register) = &mut self.keys[key(call)] {
+            register.close(self.last[call.client], Outcome::Refused);
         }
         if !self.judges_refusals || matches!(call.op, KeyValueOp::Get(_)) {
             return Ok(());
@@ -87,11 +85,9 @@ impl Checker for KeyValueChecker {
 
     fn answer(&mut self, call: &Call<'_, KeyValueOp>, out: &KeyValueOut) -> Result<(), Anomaly> {
         self.position += 1;
-        let Some(history) = self.keys[key(call)].as_mut().map(Rc::make_mut) else {
-            return Err(Anomaly::Undecided(TOO_LONG));
-        };
+        let Some(register) = &mut self.keys[key(call)] else { return Ok(()) };
         let place = self.last[call.client];
-        history.close(place, Outcome::Done { out: out.clone(), at: self.position });
+        register.close(place, Outcome::Done { out: out.clone(), at: self.position });
 
         let Call { client, server, op, .. } = *call;
         if let (KeyValueOp::Put(..), KeyValueOut::Ok) = (op, out) {

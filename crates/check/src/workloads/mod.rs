@@ -7,16 +7,19 @@ mod counter;
 mod echo;
 mod kafka;
 mod key_value;
+mod register;
 mod set;
 mod shared_map;
+mod subset_sum;
 mod transactions;
 mod unique_ids;
 
-pub use counter::{CounterChecker, DOUBTFUL_MAX};
+pub use counter::CounterChecker;
 pub use echo::EchoChecker;
 pub use kafka::KafkaChecker;
-pub use key_value::{CALLS_MAX, KeyValueChecker};
+pub use key_value::KeyValueChecker;
 pub use set::SetChecker;
+pub use subset_sum::RANGES_MAX;
 pub use transactions::{IsolationModel, TransactionChecker};
 pub use unique_ids::UniqueIdsChecker;
 

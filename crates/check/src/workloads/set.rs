@@ -40,10 +40,16 @@ impl Checker for SetChecker {
     }
 
     fn refuse(&mut self, call: &Call<'_, GrowOp>) -> Result<(), Anomaly> {
-        if let GrowOp::Add(value) = *call.op {
-            self.numbers[value].attempts -= 1;
+        let GrowOp::Add(value) = *call.op else { return Ok(()) };
+        let Number { attempts, known, .. } = &mut self.numbers[value];
+        *attempts -= 1;
+        match known.as_ref().filter(|_| *attempts == 0) {
+            Some((_, how)) => {
+                let Call { client, server, .. } = call;
+                Err(Anomaly::Wrong(format!("{server} refuses {client}'s {value}, although {how}")))
+            }
+            None => Ok(()),
         }
-        Ok(())
     }
 
     fn answer(&mut self, call: &Call<'_, GrowOp>, out: &Self::Out) -> Result<(), Anomaly> {

@@ -3,6 +3,9 @@
 use std::rc::Rc;
 
 use super::*;
+use crate::rng::Rng;
+use crate::{History, Limits, Outcome, Verdict, linearizability};
+use interleave_model::spec::KeyValueOp::{Cas, Get, Put};
 use interleave_model::spec::workloads::*;
 use interleave_model::spec::{KeyValue, KeyValueOut, Service};
 
@@ -87,6 +90,7 @@ fn broadcast() {
         c1 broadcast 7; c2 read -> 7; settle; c3 read -> none => lost: c2 has read 7, but n3 lacks it long afterwards
         c1 read -> 7; c1 broadcast 7 -> ok => n1 lists 7, which nobody has broadcast
         c1 broadcast 7 -> refused; c2 read -> 7 => n2 lists 7, whose broadcast was refused
+        c1 broadcast 7; c2 read -> 7; c1 -> refused => n1 refuses c1's 7, although c2 has read 7
         c1 broadcast 7 -> ok; c2 read -> 7 7 => n2 lists 7 twice
         c1 read -> ok => misfit";
     check::<Broadcast>(SetChecker::of_broadcasts(), out, table);
@@ -106,6 +110,14 @@ fn counter() {
         c1 add 5 -> ok; c2 add -2 -> ok; settle; c3 read -> 5 => lost: c3 reads 5 at n3, long after a total of 3 was acknowledged
         c1 add 2 -> 2 => misfit";
     check::<PnCounter>(CounterChecker::default(), |it| it.parse().ok(), table);
+
+    let many = ["c1 add 4; c2 add 6 -> ok"; 500].join("; ");
+    let table = format!("
+        {many}; c3 read -> 0; c3 read -> 2498; c3 read -> 4996 => right
+        {many}; c3 read -> 2499 => c3 reads 2499 at n3, which the additions cannot add up to
+        {many}; c3 read -> 4998 => c3 reads 4998 at n3, which the additions cannot add up to
+        {many}; settle; c3 read -> 3006 => c3 reads 3006 at n3, which the additions cannot add up to");
+    check::<PnCounter>(CounterChecker::default(), |it| it.parse().ok(), &table);
 }
 
 #[test]
@@ -125,8 +137,66 @@ fn key_value() {
         c1 put x 1 -> ok; c2 put x 2 -> ok; c3 get x -> 1 => c3 reads x = 1 at n3, although c2's newer x = 2 was already acknowledged
         c1 put x 1 -> refused; c2 get x -> 1 => c2 reads x = 1 at n2, which no order of the calls explains";
     check::<KeyValue>(KeyValueChecker::default(), out, table);
-    let long = ["c1 put x 1 -> ok"; 401].join("; ");
-    assert_eq!(judge::<KeyValue>(KeyValueChecker::default(), out, &long), "undecided");
+
+    let long = ["c1 put x 1 -> ok; c1 get x -> 1"; 500].join("; ");
+    let table = format!("
+        {long} => right
+        {long}; c2 get x -> 7 => c2 reads x = 7 at n2, which no order of the calls explains
+        c3 put x 7; {long}; c2 get x -> 7 => right
+        c3 put x 7; {long}; c3 -> ok; c2 get x -> 7; c2 get x -> 1 => c2 reads x = 1 at n2, although c2 has already read x = 7");
+    check::<KeyValue>(KeyValueChecker::default(), out, &table);
+}
+
+/// A correct store takes each call at a random moment, and leaves some calls without an answer. Then
+/// one read gets a random value.
+#[test]
+fn windows_find_exactly_what_a_search_through_all_calls_finds() {
+    let (mut rng, mut violations) = (Rng(1), 0);
+    for _ in 0..60 {
+        let (mut checker, mut history) = (KeyValueChecker::default(), History::<KeyValue>::new());
+        let (mut store, mut open) = (KeyValue::default(), [const { None }; 4]);
+        let mut verdict = Ok(());
+        for now in 1.. {
+            let number = rng.below(open.len());
+            let (client, mut value) = (&format!("c{number}"), || rng.below(6).to_string().into());
+            let call = |op| Call { client, server: "n1", op, called_at: now, now, settled: None };
+            match open[number].take() {
+                None => {
+                    let ops = [
+                        Get("x".into()),
+                        Put("x".into(), value()),
+                        Cas("x".into(), value(), value()),
+                    ];
+                    let op = ops[rng.below(3)].clone();
+                    checker.begin(&call(&op));
+                    open[number] = Some((history.call(client, op.clone(), now), op, None));
+                }
+                Some(_) if now % 97 == 0 => {}
+                Some((place, op, None)) => {
+                    let out = Some(store.apply(&op));
+                    open[number] = Some((place, op, out));
+                }
+                Some((place, op, Some(out))) => {
+                    let is_last = now > 900 && matches!(op, Get(_));
+                    let out = if is_last { KeyValueOut::Value(Some(value())) } else { out };
+                    verdict = checker.answer(&call(&op), &out);
+                    history.close(place, Outcome::Done { out, at: now });
+                    if is_last {
+                        break;
+                    }
+                    assert_eq!(verdict, Ok(()));
+                }
+            }
+        }
+        let is_wrong =
+            matches!(linearizability(&history, &Limits::default()), Verdict::NotLinearizable(_));
+        assert_eq!(
+            (verdict.is_err(), matches!(verdict, Err(Anomaly::Wrong(_)))),
+            (is_wrong, is_wrong)
+        );
+        violations += usize::from(is_wrong);
+    }
+    assert!((5..55).contains(&violations), "{violations}");
 }
 
 /// The anomalies that Maelstrom's `doc/workloads.md` lists, in a cluster of two nodes.

@@ -12,7 +12,7 @@ use std::task::Poll;
 
 use super::runs::read_scenario;
 use super::{Exercise, Lesson, Step, Task};
-use interleave_analysis::fuzz::user_code::{self, Plan, Progress};
+use interleave_analysis::fuzz::user_code::{self, Outcome, Plan, Progress, Rigour};
 use interleave_check::turns::{end_turn, turn};
 use interleave_scenario::lex::lex;
 use interleave_scenario::parse::protocols_in;
@@ -40,8 +40,11 @@ pub struct CodeTask {
 pub struct Refutation {
     /// The reason, as a sentence.
     pub why: String,
-    /// The scenario of a short run that fails. `None` if the code is too slow, or fits no scenario.
+    /// The scenario of a short run that fails. `None` if the test is undecided, or the code is too slow
+    /// or fits no scenario.
     pub counterexample: Option<String>,
+    /// True if the code has survived all runs, but they prove too little.
+    pub is_undecided: bool,
 }
 
 impl Exercise {
@@ -70,8 +73,10 @@ impl CodeTask {
     /// Returns the code task of a step, if it has one.
     pub fn of(step: &Step) -> Option<CodeTask> {
         let Task::Exercise(exercise) = &step.task else { return None };
+        let mut plan = plan::read(&exercise.done_when)?;
+        plan.rigour = if step.is_lenient { Rigour::Lenient } else { Rigour::Task };
         Some(CodeTask {
-            plan: plan::read(&exercise.done_when)?,
+            plan,
             start: code_in(&step.scenario),
             solution: exercise.solution.first().cloned(),
             scenario: step.scenario.clone(),
@@ -115,16 +120,15 @@ impl CodeTask {
             Ok(scenario) => user_code::run(&scenario, &self.plan, progress).await,
             Err(faults) => Err(faults.first().map(|it| it.message.clone()).unwrap_or_default()),
         };
-        Ok(match outcome {
-            Ok(outcome) => outcome.failure.map(|failure| Refutation {
-                why: failure.sentence,
-                counterexample: Some(failure.scenario.to_text()),
-            }),
-            Err(why) => Some(Refutation {
-                why: format!("The test has stopped: {why}."),
-                counterexample: None,
-            }),
-        })
+        let (why, counterexample, is_undecided) = match outcome {
+            Ok(Outcome { failure: Some(it), .. }) => {
+                (it.sentence, Some(it.scenario.to_text()), false)
+            }
+            Ok(Outcome { doubt: Some(doubt), .. }) => (user_code::undecided(&doubt), None, true),
+            Ok(_) => return Ok(None),
+            Err(why) => (format!("The test has stopped: {why}."), None, false),
+        };
+        Ok(Some(Refutation { why, counterexample, is_undecided }))
     }
 }
 

@@ -41,7 +41,7 @@ pub(crate) use self::tidy::printable;
 use self::tidy::tidy;
 use super::language::Language;
 use super::problem::{Problem, by_line, refusal};
-use super::{FullLesson, Lesson, Next};
+use super::{FullLesson, Lesson, Next, editions};
 use interleave_catalog::{self as catalog, Family};
 use interleave_scenario::diagnostic::nearest;
 
@@ -141,6 +141,7 @@ impl Reading {
         let refusal = errors.min_by_key(|error| error.line).cloned();
         problems.extend(remarks);
         lesson.advice = at_most(problems);
+        editions::mark_lenient_tasks(&mut lesson);
         Reading { lesson, refusal }
     }
 

@@ -339,6 +339,7 @@ impl<'a> Reader<'a> {
             task: Task::Read,
             facts: Vec::new(),
             scenario_line: self.scenario.line,
+            is_lenient: false,
             line,
         };
         let mut draft = Draft::new(step, self.family);

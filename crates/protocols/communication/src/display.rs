@@ -2,10 +2,12 @@
 
 use std::collections::VecDeque;
 
+use interleave_blocks::deliveries::Tally;
 use interleave_model::types::{MILLISECOND, Time};
 use interleave_model::view::{Field, NodeView, Value};
 use interleave_sim::declare::Unhashed;
 use interleave_sim::info::{Importance, NoteInfo, RoleInfo};
+use interleave_sim::truth::Truth;
 
 /// How long a message that no node holds counts as on its way, before it counts as missing.
 const TRANSIT: Time = 200 * MILLISECOND;
@@ -37,6 +39,15 @@ impl InTransit {
         let recent = self.0.iter().filter(move |(sent_at, _)| now < sent_at + TRANSIT);
         recent.map(|(_, number)| *number)
     }
+}
+
+/// Returns true if more messages are missing than the network can still deliver. `tally` counts at a
+/// time, which is slow, so a long run does that only after some of its events.
+pub fn is_lost_for_good(truth: Truth<'_>, tally: impl FnOnce(Time) -> Tally) -> bool {
+    let (names, events) = (truth.names(), truth.effort());
+    let from = |from| names.servers().map(move |to| u64::from(truth.in_flight(from, to)));
+    events.is_multiple_of(1 + events / 500)
+        && tally(Time::MAX).lost > names.servers().flat_map(from).sum()
 }
 
 /// The word for messages that are neither delivered nor held. One that was sent without keeping a

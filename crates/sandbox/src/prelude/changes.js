@@ -130,25 +130,26 @@ export function apply(patch, mirrors) {
 /**
  * Returns a new copy of the value behind a mirror.
  * @param {Mirror} mirror
+ * @param {object} prototype That of the plain objects in the copy.
  * @returns {any}
  */
-export function build(mirror) {
+export function build(mirror, prototype) {
   if (typeof mirror !== 'object' || mirror === null) return mirror;
   const { kind, keys } = mirror;
-  const items = mirror.isNested ? mirror.items.map(build) : mirror.items;
+  const items = mirror.isNested ? mirror.items.map((item) => build(item, prototype)) : mirror.items;
   switch (kind) {
     case 'object': {
       /** @type {Record<string, unknown>} */
       const object = {};
       for (let place = 0; place < keys.length; place++) object[keys[place]] = items[place];
-      return object;
+      return Object.setPrototypeOf(object, prototype);
     }
     case 'array':
       return mirror.isNested ? items : items.slice();
     case 'set':
       return new Set(items);
     case 'map':
-      return new Map(keys.map((key, place) => [build(key), items[place]]));
+      return new Map(keys.map((key, place) => [build(key, prototype), items[place]]));
     case 'date':
       return new Date(items[0]);
     case 'number':

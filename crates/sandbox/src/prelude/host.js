@@ -24,7 +24,7 @@ export function setHost(receiver) {
 
 /**
  * Hands a record to the host. If it is a fault or exceeds a limit, this does not return.
- * @param {'send' | 'set' | 'clear' | 'store' | 'log' | 'show' | 'assert' | 'invariant' | 'values' | 'clock' | 'fault'} kind
+ * @param {'send' | 'set' | 'clear' | 'store' | 'log' | 'show' | 'assert' | 'invariant' | 'evidence' | 'values' | 'clock' | 'fault'} kind
  * @param {string | number} first Has no line break.
  * @param {string | number} second
  */

@@ -2,22 +2,27 @@
 
 import { apply, build } from './changes.js';
 import { describe, placeOf, stop } from './errors.js';
+import { noteFields, ofNodes, within } from './evidence.js';
 import { emit } from './host.js';
 import { inspect, words } from './inspect.js';
 import { titleOf } from './invariants.js';
 import { self } from './messages.js';
 import { checkCondition } from './slips.js';
 
-/** @type {{name: string, check: import('./invariants.js').Invariant, memory: object}[]} */
+/** @type {{name: string, check: import('./invariants.js').Invariant, memory: object, hasDecided: boolean}[]} */
 const invariants = [];
 /** @type {Map<string, any[]>} For each node the mirror of its values, if it has any. */
 const mirrors = new Map();
 /** The name of the invariant that is being checked. */
 let current = '';
+/** Whether it has called `console.assert` in this check. */
+let hasAsserted = false;
 
 /** @type {typeof import('./invariants.js').invariant} */
 export function keep(name, check) {
-  invariants.push({ name: titleOf(name, check), check, memory: {} });
+  const title = titleOf(name, check);
+  invariants.push({ name: title, check, memory: {}, hasDecided: false });
+  emit('evidence', 'declared', title);
 }
 
 /**
@@ -38,23 +43,28 @@ export function adopt(name, [source, line]) {
 export function update(id, patch) {
   if (!mirrors.has(id)) mirrors.set(id, []);
   apply(patch, mirrors.get(id) ?? []);
+  noteFields(patch);
   checkAll();
 }
 
 function checkAll() {
-  for (const { name, check, memory } of invariants) {
+  for (const invariant of invariants) {
+    const { name, check, memory } = invariant;
     current = name;
+    hasAsserted = false;
     // Each gets copies, so that it may sort them or keep them in its memory.
     const nodes = [];
     for (const id of self.ids) {
       const mirror = mirrors.get(id)?.[0];
       if (!mirror) continue;
-      const values = build(mirror);
-      values.id = id;
-      nodes.push(values);
+      const values = build(mirror, within.prototype);
+      Object.setPrototypeOf(values, null).id = id;
+      nodes.push(Object.setPrototypeOf(values, ofNodes.prototype));
     }
+    const hasNodes = nodes.length > 0;
     try {
       const result = check(nodes, memory);
+      if (!invariant.hasDecided && hasNodes && (hasAsserted || result === true)) noteDecision(invariant);
       if (result === false) emit('assert', name, '');
       if (result && result !== true) stop(`“${name}” must return true, false or nothing, but returns ${inspect(result, 80, 1)}`);
     } catch (error) {
@@ -64,8 +74,16 @@ function checkAll() {
   }
 }
 
+/** @param {(typeof invariants)[number]} invariant It has judged some nodes for the first time. */
+function noteDecision(invariant) {
+  invariant.hasDecided = true;
+  const namesakes = invariants.filter((it) => it.name === invariant.name);
+  if (namesakes.every((it) => it.hasDecided)) emit('evidence', 'decided', invariant.name);
+}
+
 /** @type {(holds: unknown, ...values: unknown[]) => void} */
 export function assert(holds, ...values) {
   checkCondition(holds);
+  hasAsserted = true;
   if (!holds) emit('assert', current, words(values));
 }

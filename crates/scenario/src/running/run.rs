@@ -2,8 +2,10 @@
 
 use std::ops::Deref;
 
+pub use super::answers::search_transactions;
+pub use super::conclusion::Conclusion;
+use super::conclusion::violation;
 use super::fact::{Judged, Scene};
-use super::trace::with_names;
 use super::{collapse, idle};
 use crate::limits::MAX_EVENTS;
 use crate::syntax::expect::{Expectation, Fact, HistoryFact, When};
@@ -13,13 +15,15 @@ use interleave_model::types::{SECOND, Span, Time};
 use interleave_sim::full_verdict::FullVerdict;
 use interleave_sim::memory;
 use interleave_sim::meter::SLICE;
-use interleave_sim::session::{self, Recovery, Session, Watch};
+use interleave_sim::session::{Session, Watch};
 use interleave_sim::verdict::Verdict;
 use interleave_sim::{HistoryChecker, RecoveryChecker};
 
-/// How many nodes may be read to evaluate the facts of one run. A run that needs more fails with a
-/// message.
+/// How many nodes may be read to evaluate the facts of one run. A run that needs more is undecided.
 pub const MAX_LOOKS: u64 = 1_000_000;
+
+/// The property of the user's code that the search through its transactions belongs to.
+const RIGHT_ANSWERS: &str = "right_answers";
 
 /// Passing over this many expectations costs about as much as reading a node.
 const EXPECTS_PER_LOOK: u64 = 16;
@@ -41,6 +45,8 @@ pub struct Report {
     pub outcomes: Vec<Outcome>,
     /// Violated properties that no `expect` line mentions, with the reasons.
     pub violations: Vec<String>,
+    /// Undecided properties that no `expect` line mentions, with the reasons.
+    pub doubts: Vec<String>,
     /// Why the run ended early, if it did.
     pub stopped: Option<&'static str>,
     /// How many events there were.
@@ -63,7 +69,8 @@ pub struct Report {
 ///
 /// | member | content |
 /// |---|---|
-/// | `passed()`, `failures()` | whether all is as expected; what is not, one line each |
+/// | `passed()`, `has_failed()` | whether all is as expected; whether something is not. With neither, the run is undecided |
+/// | `failures()` | what has failed or is undecided, one line each |
 /// | `outcomes` | an [`Outcome`] for each `expect` line |
 /// | `violations` | the violated properties that no `expect` line mentions, with the reasons |
 /// | `stopped` | why the run ended early, if it did |
@@ -76,9 +83,6 @@ pub struct FullReport {
     pub report: Report,
     /// Every property and its state at the end.
     pub full_verdicts: Vec<FullVerdict>,
-    /// The lines that expect a property which is not promised, or a model of a history without
-    /// answers, with the reasons. They pass, but show nothing.
-    pub empty_expectations: Vec<(u32, String)>,
     /// The lines of actions that had no effect, with the reasons: a refused command, or a message that
     /// was not in flight. A refusal whose note the scenario expects is not among them.
     pub idle_actions: Vec<(u32, String)>,
@@ -90,14 +94,7 @@ impl FullReport {
     /// Returns the part that a [`Report`] holds.
     #[doc(hidden)]
     pub fn into_released(self) -> Report {
-        let FullReport {
-            report,
-            full_verdicts: _,
-            empty_expectations: _,
-            idle_actions: _,
-            collapse: _,
-        } = self;
-        report
+        self.report
     }
 }
 
@@ -116,11 +113,10 @@ pub struct Outcome {
     pub line: u32,
     /// What was expected.
     pub text: String,
-    /// Why it failed, if it did.
-    pub failure: Option<String>,
-    /// The first position at which the outcome is certain; `None` if it never was, which counts as
-    /// a failure.
-    pub decided: Option<Position>,
+    /// Whether it holds.
+    pub conclusion: Conclusion,
+    /// The position from which on that conclusion stands.
+    pub since: Position,
 }
 
 /// A position of a run: how many events have happened, and the virtual time.
@@ -149,14 +145,27 @@ impl Report {
         self.failures().is_empty()
     }
 
-    /// Returns the failures, one line each.
+    /// Returns true if something is not as expected. A run that neither passes nor fails is undecided.
+    pub fn has_failed(&self) -> bool {
+        self.outcomes.iter().any(|outcome| matches!(outcome.conclusion, Conclusion::Fails(_)))
+            || !self.violations.is_empty()
+            || self.beside.as_ref().is_some_and(|(_, report)| report.has_failed())
+    }
+
+    /// Returns what has failed or is undecided, one line each.
     pub fn failures(&self) -> Vec<String> {
-        let failed = self.outcomes.iter().filter_map(|outcome| {
-            let why = outcome.failure.as_ref()?;
-            Some(format!("line {}: expected {}; {why}", outcome.line, outcome.text))
-        });
+        let failed =
+            self.outcomes.iter().filter_map(|Outcome { line, text, conclusion, .. }| {
+                match conclusion {
+                    Conclusion::Holds => None,
+                    Conclusion::Undecided(why) => {
+                        Some(format!("line {line}: cannot decide `{text}`; {why}"))
+                    }
+                    Conclusion::Fails(why) => Some(format!("line {line}: expected {text}; {why}")),
+                }
+            });
         let stopped = self.stopped.map(|why| format!("the run was ended early: {why}"));
-        let own = failed.chain(self.violations.iter().cloned()).chain(stopped);
+        let own = failed.chain(self.violations.iter().chain(&self.doubts).cloned()).chain(stopped);
         let beside = self.beside.iter().flat_map(|(id, report)| {
             report.failures().into_iter().map(move |failure| format!("{id} beside: {failure}"))
         });
@@ -247,11 +256,13 @@ impl Runner {
             // No event is left: only time passes.
             self.session.run_to(self.scenario.until, 1);
         }
-        let verdicts = self.session.full_verdicts();
+        let mut verdicts = self.session.full_verdicts();
+        self.search_transactions(&mut verdicts, limits);
         let outcomes = self.expects.iter().map(|pending| self.outcome(pending, &verdicts, limits));
         let report = Report {
             outcomes: outcomes.collect(),
             violations: self.violations(&verdicts),
+            doubts: self.doubts(&verdicts),
             stopped: self.stopped,
             steps: self.session.step_count(),
             time: self.session.now(),
@@ -260,24 +271,27 @@ impl Runner {
             verdicts: verdicts.iter().cloned().map(FullVerdict::into_released).collect(),
             beside: None,
         };
-        let empty = self.expects.iter().filter_map(|Pending { expect, .. }| match expect.what {
-            Expectation::Holds(place) if !verdicts[place].broken() => {
-                Some((expect.line, verdicts[place].not_promised()?))
-            }
-            Expectation::History(HistoryFact::Is(_)) if !self.has_answers() => {
-                Some((expect.line, "the history is undecided, because no call succeeded".into()))
-            }
-            _ => None,
-        });
-        let empty_expectations = empty.collect();
         let idle_actions = idle::actions(&self.scenario, &*self.session);
         let collapse = collapse::warning(self.scenario.entry, &*self.session);
-        FullReport { report, full_verdicts: verdicts, empty_expectations, idle_actions, collapse }
+        FullReport { report, full_verdicts: verdicts, idle_actions, collapse }
     }
 
-    fn has_answers(&self) -> bool {
-        let calls = self.session.calls();
-        calls.iter().any(|call| matches!(call.outcome, session::Outcome::Done { .. }))
+    /// Completes the verdict on the answers of the user's code, unless the scenario itself expects
+    /// them to be wrong.
+    fn search_transactions(&self, verdicts: &mut [FullVerdict], limits: &Limits) {
+        let refutes = |it: &Expect| {
+            matches!(it.what, Expectation::History(HistoryFact::IsNot(_) | HistoryFact::Shows(_)))
+        };
+        let is_open = |it: &&mut FullVerdict| it.property.id == RIGHT_ANSWERS && !it.broken();
+        if self.scenario.entry.runs_code()
+            && !self.scenario.expects.iter().any(refutes)
+            && let Some(answers) = verdicts.iter_mut().find(is_open)
+        {
+            match turns::finish(search_transactions(&*self.session, *limits)) {
+                Ok(finding) => answers.verdict.finding = finding,
+                Err(doubt) => answers.doubts.raise(doubt),
+            }
+        }
     }
 
     /// The first later time at which an open fact is to be judged, if there is one before the end.
@@ -344,58 +358,42 @@ impl Runner {
 
     /// The outcome of an expectation at the end of the run.
     fn outcome(&self, pending: &Pending, verdicts: &[FullVerdict], limits: &Limits) -> Outcome {
-        let end = Position::of(&*self.session);
-        let found = |property: usize| {
-            let finding = verdicts[property].finding.as_ref();
-            finding.map_or(end, |finding| Position { step: finding.step, at: finding.at })
-        };
-        let (decided, failure) = match &pending.expect.what {
-            Expectation::Fact(when, _) => match (&pending.state, when) {
-                (State::Failed(position, why), _) => (Some(*position), Some(why.clone())),
-                (State::Held(position), _) => (Some(*position), None),
-                (State::Open(_), When::Always | When::Never) => (Some(end), None),
-                (State::Open(Some(why)), _) => (None, Some(why.clone())),
-                (State::Open(None), _) => (None, Some("the run did not get that far".to_string())),
-            },
-            Expectation::Holds(property) => {
-                (Some(found(*property)), violation(&verdicts[*property], &*self.session))
+        let (run, mut since) = (&*self.session, Position::of(&*self.session));
+        let Expect { line, text, what } = pending.expect.clone();
+        if let Expectation::Holds(place) | Expectation::Violated(place) = what
+            && let Some(finding) = verdicts[place].failure()
+        {
+            since = Position { step: finding.step, at: finding.at };
+        }
+        let unfinished = || Conclusion::Undecided("the run did not get that far".to_string());
+        let conclusion = match (what, &pending.state) {
+            (_, State::Held(position)) => {
+                since = *position;
+                Conclusion::Holds
             }
-            Expectation::Violated(property) => {
-                let missing = verdicts[*property].finding.is_none();
-                let why =
-                    || verdicts[*property].not_promised().unwrap_or("it was not violated".into());
-                (Some(found(*property)), missing.then(why))
+            (_, State::Failed(position, why)) => {
+                since = *position;
+                Conclusion::Fails(why.clone())
             }
-            Expectation::Recovered(wanted) => match (self.recovery(), wanted) {
-                (Recovery::Complete, true) | (Recovery::Failed(_), false) => (Some(end), None),
-                (Recovery::Failed(why), true) => (Some(end), Some(why)),
-                (Recovery::Complete, false) => {
-                    (Some(end), Some("everything has recovered".to_string()))
-                }
-                (Recovery::Pending, _) => {
-                    let why = "faults are still active, or the recovery time has not passed";
-                    (None, Some(why.to_string()))
-                }
-            },
-            // Nothing contradicts the model, and `empty_expectations` says that nothing confirms it.
-            Expectation::History(HistoryFact::Is(_)) if !self.has_answers() => (Some(end), None),
-            Expectation::History(fact) => {
-                let judgement = self.judge(*fact, limits);
-                let holds = match fact {
-                    HistoryFact::Is(_) => judgement.kept == Some(true),
-                    HistoryFact::IsNot(_) => judgement.kept == Some(false),
-                    HistoryFact::Shows(kind) => judgement.shown.contains(kind),
-                };
-                let decided = holds || judgement.kept.is_some();
-                (decided.then_some(end), (!holds).then(|| judgement.because()))
+            (Expectation::Holds(place), _) if verdicts[place].failure().is_some() => {
+                Conclusion::on_property(&verdicts[place], run)
+            }
+            (Expectation::Violated(place), _) if verdicts[place].failure().is_some() => {
+                Conclusion::Holds
+            }
+            _ if self.stopped.is_some() => unfinished(),
+            (Expectation::Fact(When::Always | When::Never, _), _) => Conclusion::Holds,
+            (Expectation::Fact(..), _) => unfinished(),
+            (Expectation::Holds(place), _) => Conclusion::on_property(&verdicts[place], run),
+            (Expectation::Violated(_), _) => Conclusion::Fails("it was not violated".to_string()),
+            (Expectation::Recovered(is_wanted), _) => {
+                Conclusion::on_recovery(run.recovery_with(RecoveryChecker::link()), is_wanted)
+            }
+            (Expectation::History(fact), _) => {
+                Conclusion::on_history(fact, &self.judge(fact, limits))
             }
         };
-        let Expect { line, text, .. } = pending.expect.clone();
-        Outcome { line, text, failure, decided }
-    }
-
-    fn recovery(&self) -> Recovery {
-        self.session.recovery_with(RecoveryChecker::link())
+        Outcome { line, text, conclusion, since }
     }
 
     /// Checks the clients' history against an expectation.
@@ -409,20 +407,33 @@ impl Runner {
 
     /// The violated properties that are promised and that no `expect` line mentions.
     fn violations(&self, verdicts: &[FullVerdict]) -> Vec<String> {
-        let spoken_of = |place: usize| {
+        let broken = self.unmentioned(verdicts).filter(|verdict| verdict.breaks_promise());
+        broken
+            .filter_map(|verdict| {
+                let why = violation(verdict.finding.as_ref()?, &*self.session);
+                Some(format!("{} is violated, which was not expected; {why}", verdict.property.id))
+            })
+            .collect()
+    }
+
+    /// The undecided properties that no `expect` line mentions. A violation has decided the run.
+    fn doubts(&self, verdicts: &[FullVerdict]) -> Vec<String> {
+        let is_decided = verdicts.iter().any(FullVerdict::breaks_promise);
+        let open = self.unmentioned(verdicts).filter(|_| !is_decided);
+        open.filter_map(FullVerdict::undecided).collect()
+    }
+
+    fn unmentioned<'a>(
+        &self,
+        verdicts: &'a [FullVerdict],
+    ) -> impl Iterator<Item = &'a FullVerdict> {
+        let is_mentioned = |place: usize| {
             self.expects.iter().any(|pending| match pending.expect.what {
                 Expectation::Holds(property) | Expectation::Violated(property) => property == place,
                 _ => false,
             })
         };
-        let unexpected = verdicts.iter().enumerate().filter(|(place, _)| !spoken_of(*place));
-        unexpected
-            .filter(|(_, verdict)| verdict.breaks_promise())
-            .filter_map(|(_, verdict)| {
-                let why = violation(verdict, &*self.session)?;
-                Some(format!("{} is violated, which was not expected; {why}", verdict.property.id))
-            })
-            .collect()
+        verdicts.iter().enumerate().filter(move |(place, _)| !is_mentioned(*place)).map(|it| it.1)
     }
 }
 
@@ -466,12 +477,6 @@ impl State {
             *self = State::Failed(position, format!("at {}, {why}", Span(position.at)));
         }
     }
-}
-
-fn violation(verdict: &Verdict, run: &dyn Session) -> Option<String> {
-    let finding = verdict.finding.as_ref()?;
-    let (step, at) = (finding.step, Span(finding.at));
-    Some(format!("it broke at step {step}, {at}: {}", with_names(run, &finding.because)))
 }
 
 /// Returns an error that names the limit if a run has reached one.

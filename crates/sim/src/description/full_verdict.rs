@@ -2,9 +2,10 @@
 
 use std::ops::Deref;
 
+use super::doubt::{Doubt, Doubts};
 use super::info::{PropertyInfo, PropertyKind};
 use super::setup::ClientRules;
-use super::verdict::Verdict;
+use super::verdict::{Finding, Verdict};
 
 /// Why a property that needs idempotency keys is not promised.
 pub(crate) const WITHOUT_KEYS: &str = "the clients repeat requests without an idempotency key";
@@ -24,27 +25,50 @@ pub struct FullVerdict {
     pub is_promised: bool,
     /// Why it is not promised, in words that follow "because".
     pub waiver: Option<&'static str>,
-    /// True if it has failed while it was not promised, which leaves no finding.
-    #[doc(hidden)]
-    pub has_used_waiver: bool,
+    /// Its first failure while it was not promised, which is no finding.
+    pub breach: Option<Finding>,
+    /// Why the run does not show that it holds.
+    pub doubts: Doubts,
 }
 
 impl FullVerdict {
     /// The verdict on a property that is promised.
     pub fn new(verdict: Verdict) -> FullVerdict {
-        FullVerdict { verdict, is_promised: true, waiver: None, has_used_waiver: false }
+        FullVerdict {
+            verdict,
+            is_promised: true,
+            waiver: None,
+            breach: None,
+            doubts: Doubts::default(),
+        }
     }
 
-    /// Returns its state: `holds`, `violated` or `not promised`; for a `sometimes` property,
-    /// `reached` or `not yet`.
+    /// Returns its state: `holds`, `violated`, `undecided` or `not promised`; for a `sometimes`
+    /// property, `reached` or `not yet`.
     pub fn state(&self) -> &'static str {
         match (self.property.kind, &self.finding) {
             (PropertyKind::Always, Some(_)) => "violated",
+            (PropertyKind::Always, None) if self.doubt().is_some() => "undecided",
             (PropertyKind::Always, None) if self.is_promised => "holds",
             (PropertyKind::Always, None) => "not promised",
             (PropertyKind::Sometimes, Some(_)) => "reached",
             (PropertyKind::Sometimes, None) => "not yet",
         }
+    }
+
+    /// Returns why the property is undecided, if it is.
+    pub fn doubt(&self) -> Option<&Doubt> {
+        self.doubts.serious().next().filter(|_| self.finding.is_none())
+    }
+
+    /// Says that the property is undecided and why, if that is so.
+    pub fn undecided(&self) -> Option<String> {
+        Some(format!("{} is undecided, because {}", self.property.id, self.doubt()?))
+    }
+
+    /// Returns its first failure, promised or not.
+    pub fn failure(&self) -> Option<&Finding> {
+        self.breach.as_ref().or(self.finding.as_ref())
     }
 
     /// Says that the property is not promised and why, if that is so.
@@ -60,8 +84,7 @@ impl FullVerdict {
     /// Returns the part that a [`Verdict`] holds.
     #[doc(hidden)]
     pub fn into_released(self) -> Verdict {
-        let FullVerdict { verdict, is_promised: _, waiver: _, has_used_waiver: _ } = self;
-        verdict
+        self.verdict
     }
 }
 

@@ -5,6 +5,7 @@ pub mod command;
 pub(super) mod curve;
 pub mod full_verdict;
 pub mod demand;
+pub mod doubt;
 pub(super) mod exceptions;
 pub(super) mod idle_action;
 pub mod info;

@@ -3,8 +3,11 @@
 //! A property keeps only its first finding, because readers ask whether it holds and, if not, since
 //! which step and why. A violation is data, never a panic.
 //!
-//! A property that the run does not promise is *waived*. It gets no finding, and counts again when
-//! its condition returns. If it failed meanwhile, it never again reads as holding.
+//! A property that the run does not promise is *waived*. It is still checked, but a failure is a
+//! *breach*, which counts only for a scenario that expects the property. It is promised again when its
+//! condition returns. After a breach, it never again reads as holding.
+//!
+//! A property without a violation is *undecided* while there are [`Doubts`] about it.
 //!
 //! A lost disk can take the evidence of a violation with it. So a property that needs disks is not
 //! promised after one, but is still checked, and a violation that is found counts.
@@ -12,6 +15,9 @@
 //! A `Sometimes` property can detect a fact that is true of all servers although none knows it,
 //! such as a chosen value. The first event that reaches it says so, and has a mark on the scrubber.
 
+use std::rc::Rc;
+
+use super::doubt::Doubts;
 use super::info::{Info, PropertyInfo, PropertyKind};
 use super::keys::Key;
 use interleave_model::types::{NodeId, Time};
@@ -24,7 +30,7 @@ const LOST_DISK: &str = "a server has lost its disk, after which a violation may
 pub struct Verdicts {
     properties: &'static [PropertyInfo],
     found: Vec<Option<Finding>>,
-    waivers: Vec<Waiver>,
+    reservations: Vec<Reservations>,
     step: u64,
     at: Time,
     fresh: bool,
@@ -32,14 +38,16 @@ pub struct Verdicts {
     excuse: Option<String>,
 }
 
-/// Why a property is not promised.
-#[derive(Clone, Copy, Debug, Default)]
-struct Waiver {
-    now: Option<&'static str>,
-    /// The reason at the first time at which it failed without being promised.
-    used: Option<&'static str>,
-    /// True once a disk is lost that it needs.
-    lacks_disk: bool,
+/// Why a property without a violation does not simply hold.
+#[derive(Clone, Debug, Default)]
+struct Reservations {
+    /// Why it is not promised now.
+    waiver: Option<&'static str>,
+    /// The first breach, and why the property was not promised then.
+    breach: Option<Rc<(Finding, &'static str)>>,
+    /// Which disks are lost that it needs.
+    lost_disks: Option<&'static str>,
+    doubts: Doubts,
 }
 
 /// When a property was first violated or reached, and why.
@@ -77,31 +85,47 @@ impl Verdicts {
     pub fn new(info: &Info) -> Verdicts {
         let properties = info.properties;
         let found = vec![None; properties.len()];
-        let waivers = vec![Waiver::default(); properties.len()];
-        Verdicts { properties, found, waivers, step: 0, at: 0, fresh: false, excuse: None }
+        let reservations = vec![Reservations::default(); properties.len()];
+        Verdicts { properties, found, reservations, step: 0, at: 0, fresh: false, excuse: None }
     }
 
     /// Says why a property is not promised from now on, in words that follow "because". With `None`
     /// it is promised again.
     pub fn waive(&mut self, property: impl Key<PropertyInfo>, because: Option<&'static str>) {
-        self.waivers[property.index()].now = because;
+        self.reservations[property.index()].waiver = because;
     }
 
     /// Records a breach that an exception of the property allows. The property is then shown as not
     /// promised, and other breaches still violate it.
     pub fn allow_breach(&mut self, property: impl Key<PropertyInfo>, because: &'static str) {
-        self.waivers[property.index()].used.get_or_insert(because);
+        let slot = property.index();
+        if self.reservations[slot].breach.is_none() {
+            self.reservations[slot].breach =
+                Some(Rc::new((self.finding(&[], because.into()), because)));
+        }
+    }
+
+    /// Says which lost disks end the promise of a property. A violation that is found still counts.
+    pub fn lack_disks(&mut self, property: impl Key<PropertyInfo>, because: &'static str) {
+        self.reservations[property.index()].lost_disks = Some(because);
+    }
+
+    /// Returns the doubts about a property, to raise or dispel one.
+    pub fn doubts(&mut self, property: impl Key<PropertyInfo>) -> &mut Doubts {
+        &mut self.reservations[property.index()].doubts
     }
 
     /// Why the property of that index is not promised, unless it was violated while it was.
     pub(crate) fn waiver(&self, slot: usize) -> Option<&'static str> {
-        let Waiver { now, used, lacks_disk } = self.waivers[slot];
-        used.or(now).or(lacks_disk.then_some(LOST_DISK)).filter(|_| self.found[slot].is_none())
+        let Reservations { waiver, breach, lost_disks, .. } = &self.reservations[slot];
+        let then = breach.as_ref().map(|breach| breach.1);
+        then.or(*waiver).or(*lost_disks).filter(|_| self.found[slot].is_none())
     }
 
-    /// Returns true if the property of that index has failed while it was not promised.
-    pub(crate) fn has_used_waiver(&self, slot: usize) -> bool {
-        self.waivers[slot].used.is_some()
+    /// The first breach of the property of that index, and the doubts about it.
+    pub(crate) fn reservations(&self, slot: usize) -> (Option<Finding>, Doubts) {
+        let Reservations { breach, doubts, .. } = &self.reservations[slot];
+        (breach.as_ref().map(|breach| breach.0.clone()), doubts.clone())
     }
 
     /// Records that a property of [`properties!`](crate::properties) is violated (or reached, if it
@@ -131,17 +155,16 @@ impl Verdicts {
     /// Returns the index of a property without a finding. Separate from [`Verdicts::found`], which
     /// is inlined at every check.
     #[inline(never)]
-    fn unfound(&mut self, id: &str) -> Option<usize> {
+    fn unfound(&self, id: &str) -> Option<usize> {
         let at = self.properties.iter().position(|property| property.id == id);
         let slot = at.expect("a declared property");
         self.is_open(slot).then_some(slot)
     }
 
-    /// Returns true if a report on the property of that index becomes its finding.
-    fn is_open(&mut self, slot: usize) -> bool {
-        let Waiver { now, used, .. } = &mut self.waivers[slot];
-        *used = used.or(*now);
-        now.is_none() && self.found[slot].is_none()
+    /// Returns true if a report on the property of that index becomes its finding or its breach.
+    fn is_open(&self, slot: usize) -> bool {
+        let Reservations { waiver, breach, .. } = &self.reservations[slot];
+        self.found[slot].is_none() && (waiver.is_none() || breach.is_none())
     }
 
     #[inline(never)]
@@ -149,9 +172,15 @@ impl Verdicts {
         if let (Some(excuse), PropertyKind::Always) = (&self.excuse, self.properties[slot].kind) {
             because = format!("{because}; {excuse}");
         }
-        let nodes = nodes.to_vec();
-        self.found[slot] = Some(Finding { step: self.step, at: self.at, nodes, because });
-        self.fresh = true;
+        let finding = self.finding(nodes, because);
+        match self.reservations[slot].waiver {
+            Some(waiver) => self.reservations[slot].breach = Some(Rc::new((finding, waiver))),
+            None => (self.found[slot], self.fresh) = (Some(finding), true),
+        }
+    }
+
+    fn finding(&self, nodes: &[NodeId], because: String) -> Finding {
+        Finding { step: self.step, at: self.at, nodes: nodes.to_vec(), because }
     }
 
     /// Every property with its state.
@@ -175,9 +204,12 @@ impl Verdicts {
 
     /// Gives up the `always` properties that need disks: those with these ids, or all.
     pub(crate) fn lose_disk(&mut self, needs_disks: Option<&[&str]>) {
-        for (property, waiver) in self.properties.iter().zip(&mut self.waivers) {
-            waiver.lacks_disk = property.kind == PropertyKind::Always
-                && needs_disks.is_none_or(|ids| ids.contains(&property.id));
+        for (property, reservations) in self.properties.iter().zip(&mut self.reservations) {
+            if property.kind == PropertyKind::Always
+                && needs_disks.is_none_or(|ids| ids.contains(&property.id))
+            {
+                reservations.lost_disks = Some(LOST_DISK);
+            }
         }
     }
 

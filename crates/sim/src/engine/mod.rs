@@ -2,6 +2,7 @@
 
 mod callers;
 pub mod cluster;
+pub(super) mod disturbances;
 pub(super) mod intervene;
 mod probe;
 pub mod recovery;

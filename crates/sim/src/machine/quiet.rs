@@ -1,29 +1,39 @@
 //! Since when nothing has disturbed a cluster, and which of its nodes can talk to each other.
 
 use super::truth::Truth;
-use crate::description::action::{Action, Rule, RuleEffect};
 use crate::description::load::Slowdown;
 use interleave_model::types::{NodeId, Time};
 
-/// Returns the time until which an action disturbs a cluster, unless it only brings requests.
-pub fn disturbs_until(action: &Action, now: Time) -> Option<Time> {
-    match action {
-        Action::Request { .. } | Action::Load(_) => None,
-        Action::Rule(Rule { until, effect: RuleEffect::Delay(by), .. }) => Some(until + by),
-        Action::Rule(rule) => Some(rule.until),
-        Action::Delay(_, length) | Action::Pause { length: Some(length), .. } => {
-            Some(now.saturating_add(*length))
-        }
-        _ => Some(now),
-    }
+/// Until when the actions so far disturb a cluster. Requests do not.
+#[derive(Clone, Debug)]
+pub struct Disturbances {
+    /// For all actions. A `from` line and a `pause … for` disturb until they end.
+    pub until: Time,
+    /// The same, but a pause is a lasting fault, as a crash is.
+    pub changing_until: Time,
+    /// For each server, the actions on that server; for each client, also those on its links.
+    pub nodes: Box<[Option<Time>]>,
 }
 
-impl Truth<'_> {
+impl<'a> Truth<'a> {
     /// The time from which on no action so far changes the cluster; `None` if none has changed it. The
     /// faults of that time may last.
-    #[doc(hidden)]
     pub fn quiet_since(self) -> Option<Time> {
-        self.core().disturbed_until
+        self.disturbances().map(|it| it.until)
+    }
+
+    /// The same, but a pause that has not ended yet counts as a fault that lasts.
+    pub fn unchanged_since(self) -> Option<Time> {
+        self.disturbances().map(|it| it.changing_until)
+    }
+
+    /// The last time at which an action disturbs a node itself, or a client's links.
+    pub fn disturbed_until(self, node: NodeId) -> Option<Time> {
+        self.disturbances()?.nodes[node.index()]
+    }
+
+    fn disturbances(self) -> Option<&'a Disturbances> {
+        self.core().disturbances.as_deref()
     }
 
     /// Returns true if both nodes run, and all their messages to each other arrive `within` that time.

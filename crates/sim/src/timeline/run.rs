@@ -35,14 +35,13 @@ use crate::description::question::Solution;
 use crate::description::texts;
 use crate::description::verdict::Verdict;
 use crate::engine::cluster::Cluster;
-use crate::engine::intervene;
 use crate::engine::recovery;
 pub use crate::engine::shell::Kind;
 use crate::engine::shell::Shell;
+use crate::engine::{disturbances, intervene};
 use crate::machine::core::{FlightCore, LostFlight, NEVER};
 use crate::machine::journal::Journal;
 use crate::machine::meter::{Meter, Metric};
-use crate::machine::quiet;
 use crate::machine::reach::Reach;
 use crate::machine::repeats::Repeats;
 use crate::machine::status::ClusterStatus;
@@ -263,6 +262,7 @@ impl Run {
         live.world.digest.word(3 << 32 | live.world.script_done as u64);
         let action = &self.setup.script[live.world.script_done].action;
         live.world.script_done += 1;
+        disturbances::record(live, action);
         // Only a record shows whether a server has refused a command, and why.
         let is_watched =
             live.world.idle_actions.is_some() && matches!(action, Action::Command { .. });
@@ -275,8 +275,6 @@ impl Run {
             live.world.record_idle_action(why, &[]);
         }
         live.world.digest.word(u64::from(no_effect.is_some()));
-        let core = &mut live.world.core;
-        core.disturbed_until = core.disturbed_until.max(quiet::disturbs_until(action, at));
         if record.on {
             record.kind = Some(EventKind::Action { action: action.clone(), no_effect });
         }
@@ -754,8 +752,8 @@ impl Session for Run {
         let full = |(place, verdict): (usize, Verdict)| {
             let has_keys = is_promised(verdict.property, self.needs_keys, self.setup.clients);
             let waiver = if has_keys { verdicts.waiver(place) } else { Some(WITHOUT_KEYS) };
-            let has_used_waiver = verdicts.has_used_waiver(place);
-            FullVerdict { verdict, is_promised: waiver.is_none(), waiver, has_used_waiver }
+            let (breach, doubts) = verdicts.reservations(place);
+            FullVerdict { verdict, is_promised: waiver.is_none(), waiver, breach, doubts }
         };
         verdicts.all().into_iter().enumerate().map(full).collect()
     }

@@ -27,6 +27,7 @@ use interleave_sim::load::Arrival;
 use interleave_sim::protocol::{Answer, Cx, Hosting, Protocol, Request, Servers, TimerTag};
 use interleave_sim::rng::Rng;
 use interleave_sim::session::Setup;
+use interleave_sim::verdict::Verdicts;
 
 pub use programs::{FIRST_TOPOLOGY_WAIT, SETUP_WAIT};
 
@@ -212,6 +213,10 @@ impl<W: Workload> Protocol for UserCode<W> {
 
     fn promise(&self) -> Consistency {
         W::promise(&self.params)
+    }
+
+    fn waive(&self, verdicts: &mut Verdicts) {
+        checks::doubt::<W>(verdicts);
     }
 
     fn warnings(params: &Params, round_trip: Time) -> Vec<String> {

@@ -64,6 +64,16 @@ pub struct ElleModel {
     rest: Option<&'static str>,
 }
 
+/// How a test checks the models that a user asks for.
+pub struct ElleChoice {
+    /// The word of the setting `consistency` that checks the strongest of them.
+    pub word: &'static str,
+    /// What that leaves unchecked.
+    pub unchecked: Vec<String>,
+    /// False if a kind of anomaly is left out, which Elle could find or a model's name promises.
+    pub is_complete: bool,
+}
+
 impl ElleModel {
     /// Finds a model. Capitals, underscores and the colon of a keyword make no difference.
     pub fn named(word: &str) -> Result<ElleModel, String> {
@@ -84,12 +94,12 @@ impl ElleModel {
         Ok(ElleModel { name, checked, rest })
     }
 
-    /// Returns the word of the setting `consistency` that checks the strongest of some models, and
-    /// what this leaves unchecked in a workload.
-    pub fn choose(asked: &[ElleModel], workload: &str) -> Option<(&'static str, Vec<String>)> {
+    /// Chooses how to check some models in a workload.
+    pub fn choose(asked: &[ElleModel], workload: &str) -> Option<ElleChoice> {
         let is_asked = |model: &IsolationModel| asked.iter().any(|it| it.checked == *model);
         let chosen = IsolationModel::ALL.into_iter().find(is_asked)?;
         let mut unchecked = Vec::from_iter(asked.iter().filter_map(|it| it.left_out_by(chosen)));
+        let is_complete = unchecked.is_empty();
         // Lists show the order of their writes.
         if let Some(level) = chosen.level().map(|level| level.info().id)
             && level != chosen.id
@@ -100,7 +110,7 @@ impl ElleModel {
                 "what {model} forbids beyond {level}, among writes whose order no answer shows"
             ));
         }
-        Some((chosen.id, unchecked))
+        Some(ElleChoice { word: chosen.id, unchecked, is_complete })
     }
 
     fn left_out_by(&self, chosen: IsolationModel) -> Option<String> {
@@ -123,7 +133,7 @@ mod tests {
 
     fn choose(names: &str, workload: &str) -> (&'static str, String) {
         let asked = Vec::from_iter(names.split(',').map(|it| ElleModel::named(it).unwrap()));
-        let (word, unchecked) = ElleModel::choose(&asked, workload).unwrap();
+        let ElleChoice { word, unchecked, .. } = ElleModel::choose(&asked, workload).unwrap();
         (word, unchecked.join(" | "))
     }
 

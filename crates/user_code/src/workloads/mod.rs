@@ -15,7 +15,7 @@ use std::rc::Rc;
 use serde_json::Value as Json;
 
 use super::body::Body;
-use super::tables::Param;
+use super::tables::{Param, Property};
 use interleave_check::workloads::Checker;
 use interleave_entry::{Aim, Terms};
 use interleave_model::spec::{Consistency, Service};
@@ -40,6 +40,8 @@ pub trait Workload: Service {
     const REFUSED: &'static [&'static str] = &[];
     /// The error codes with which a node counts as available, unless it promises total availability.
     const EXCUSES: &'static [i64] = &[];
+    /// True if it has the property `nothing_lost`.
+    const HAS_UPDATES_TO_LOSE: bool = Self::PROTOCOL.properties.len() == Property::INFOS.len();
     type Checker: Checker<Op = Self::Op, Out = Self::Out>;
 
     fn checker(params: &Params) -> Self::Checker;

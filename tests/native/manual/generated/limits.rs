@@ -242,12 +242,8 @@ fn own_code(t: &mut Tables) {
     t.count("log lines of a node per virtual second", limits.logs);
     t.row("events and output of a run, divided among the nodes", bytes(limits.run_bytes));
     t.count(
-        "checked calls on one key (`right_answers` skips later calls)",
-        check::workloads::CALLS_MAX,
-    );
-    t.count(
-        "unacknowledged additions to a counter (with more, only the range of a read is checked)",
-        check::workloads::DOUBTFUL_MAX,
+        "separate ranges among the possible sums of a counter (with more, the result is undecided)",
+        check::workloads::RANGES_MAX,
     );
 }
 

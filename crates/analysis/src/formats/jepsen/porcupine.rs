@@ -36,9 +36,11 @@ pub(super) async fn read(text: &str) -> Result<Events, String> {
     let mut calls = Vec::new();
     // Early versions have the list of partitions by itself.
     for partition in items(data.get("Partitions").or(Some(&data))) {
+        let first = calls.len();
         for entry in items(partition.get("History")) {
             calls.push(call(entry).map_err(|why| format!("line {line}: {why}"))?);
         }
+        mark_timeouts(&mut calls[first..], items(partition.get("PartialLinearizations")));
     }
 
     // At equal times calls come first, because Porcupine's intervals are closed.
@@ -69,6 +71,23 @@ pub(super) async fn read(text: &str) -> Result<Events, String> {
         }
     }
     Ok(events)
+}
+
+/// Porcupine's model of etcd describes a read that has timed out as `read() -> null`, like one that
+/// finds nothing. But only the first can stand in a linearization where the register has a value.
+fn mark_timeouts(calls: &mut [Call<'_>], linearizations: &[Value<'_>]) {
+    for steps in linearizations {
+        let mut has_value = false;
+        for step in items(Some(steps)) {
+            let place = step.get("Index").and_then(Value::word).and_then(|it| it.parse().ok());
+            let Some(call) = place.and_then(|place: usize| calls.get_mut(place)) else { continue };
+            match (call.function, &call.values[1]) {
+                ("write", _) if call.end == Kind::Ok => has_value = true,
+                ("read", Value::Nil) if has_value => call.end = Kind::Info,
+                _ => {}
+            }
+        }
+    }
 }
 
 fn items<'a, 't>(list: Option<&'a Value<'t>>) -> &'a [Value<'t>] {

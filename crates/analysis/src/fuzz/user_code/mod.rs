@@ -24,6 +24,7 @@ use interleave_model::sort::SortShort;
 use interleave_model::view::Panel;
 use interleave_scenario::Scenario;
 use interleave_sim::action::Action;
+use interleave_sim::doubt::{Doubt, Doubts};
 use interleave_sim::session::{Session, Watch};
 use interleave_user_code::COST;
 pub use mishaps::Mishap;
@@ -54,11 +55,41 @@ pub struct Plan {
     #[doc(hidden)]
     #[serde(default)]
     pub is_lenient: bool,
+    /// What keeps code that survives all runs from passing.
+    pub rigour: Rigour,
+}
+
+/// Which doubts leave a test undecided.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Rigour {
+    /// All of them.
+    #[default]
+    Full,
+    /// All but an invariant that never decides, which only the author of a task can mend.
+    Task,
+    /// None: the task was published when a test without a violation always passed.
+    Lenient,
+}
+
+impl Rigour {
+    fn minds(self, doubt: &Doubt) -> bool {
+        match self {
+            Rigour::Full => true,
+            Rigour::Task => !matches!(doubt, Doubt::Silent(_)),
+            Rigour::Lenient => false,
+        }
+    }
 }
 
 impl Default for Plan {
     fn default() -> Plan {
-        Plan { stages: Stage::USUAL.to_vec(), runs: RUNS, first_seed: 0, is_lenient: false }
+        Plan {
+            stages: Stage::USUAL.to_vec(),
+            runs: RUNS,
+            first_seed: 0,
+            is_lenient: false,
+            rigour: Rigour::Full,
+        }
     }
 }
 
@@ -107,6 +138,8 @@ pub struct Outcome {
     pub cost: Vec<(String, String)>,
     /// `None` if the code has survived.
     pub failure: Option<Failure>,
+    /// Why code that has survived does not pass.
+    pub doubt: Option<Doubt>,
 }
 
 /// A small run that breaks the code.
@@ -147,11 +180,14 @@ pub async fn run_watched(
 ) -> Result<Outcome, String> {
     let runs = Runs::new(scenario, plan)?;
     let (mut cost, mut so_far) = (Vec::new(), Progress::default());
+    let mut doubts = Doubts::default();
     let mut allowance = ADVANCE * EFFORT_PER_RUN;
     for stage in &plan.stages {
         let mut series = Series::new(&runs, *stage);
         for number in 0..plan.runs {
-            let Tried { scenario, played, events, effort, undecided } = series.play(number).await?;
+            let Tried { scenario, played, events, effort, undecided, doubts: own } =
+                series.play(number).await?;
+            doubts.merge(&own);
             so_far.runs += 1;
             so_far.has_failed = played.violation.is_some();
             so_far.events += events;
@@ -164,14 +200,20 @@ pub async fn run_watched(
                 let found = (scenario.clone(), violation);
                 let small = smallest(&mut series, number, found, shrinking).await?;
                 let failure = Failure::new(&scenario, small)?.explained();
-                return Ok(Outcome { cost, failure: Some(failure) });
+                return Ok(Outcome { cost, failure: Some(failure), doubt: None });
             }
             allowance = (allowance + EFFORT_PER_RUN).checked_sub(effort).ok_or(TOO_SLOW)?;
         }
         so_far = Progress { survived: so_far.survived + 1, runs: 0, ..so_far };
         progress.set(so_far);
     }
-    Ok(Outcome { cost, failure: None })
+    let doubt = doubts.serious().find(|doubt| plan.rigour.minds(doubt)).cloned();
+    Ok(Outcome { cost, failure: None, doubt })
+}
+
+/// Says that a test is undecided, and why.
+pub fn undecided(doubt: &Doubt) -> String {
+    format!("The test is undecided, because {doubt}.")
 }
 
 const TOO_SLOW: &str = "the code computes too much to be tried in many runs; \

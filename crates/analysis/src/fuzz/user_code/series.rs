@@ -6,6 +6,7 @@ use super::timed::{Adversary, Attempt};
 use crate::fuzz::code::Played;
 use crate::fuzz::play_code;
 use interleave_scenario::Scenario;
+use interleave_sim::doubt::{Doubt, Doubts};
 
 /// The mean effort of a run at which a plan gives up: about a second.
 pub const EFFORT_PER_RUN: u64 = 1_000_000;
@@ -33,7 +34,9 @@ pub struct Tried {
     pub played: Played,
     pub events: u64,
     pub effort: u64,
+    /// The number of runs in which a checker has given up, and the doubts of all runs.
     pub undecided: u32,
+    pub doubts: Doubts,
 }
 
 impl<'a> Series<'a> {
@@ -57,6 +60,7 @@ impl<'a> Series<'a> {
         let share = if self.stage == Stage::Five { SHARE_OF_FIVE } else { 100 };
         let enough = DEEDS_PER_RUN[usize::from(terms.ready_at > 0)] * share / 100;
         let (mut all_deeds, mut events, mut effort, mut undecided) = (0, 0, 0, 0);
+        let mut doubts = Doubts::default();
         loop {
             let Attempt { scenario, played, deeds } = adversary.attempt(&self.runs, true).await?;
             let last = Tried::new(scenario, played);
@@ -64,8 +68,9 @@ impl<'a> Series<'a> {
             events += last.events;
             effort += last.effort;
             undecided += last.undecided;
+            doubts.merge(&last.doubts);
             if all_deeds >= enough || last.played.violation.is_some() {
-                return Ok(Tried { events, effort, undecided, ..last });
+                return Ok(Tried { events, effort, undecided, doubts, ..last });
             }
         }
     }
@@ -100,6 +105,8 @@ impl Tried {
 
     fn new(scenario: Scenario, played: Played) -> Tried {
         let (events, effort) = (played.session.step_count(), played.effort());
-        Tried { events, effort, undecided: played.is_undecided().into(), scenario, played }
+        let doubts = played.doubts.clone();
+        let undecided = doubts.remaining().any(|doubt| matches!(doubt, Doubt::Lasting(_))).into();
+        Tried { events, effort, undecided, doubts, scenario, played }
     }
 }

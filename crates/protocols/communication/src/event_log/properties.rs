@@ -100,7 +100,7 @@ impl EventLog {
         };
         verdicts.report(Property::RecordHandled, &[node], || tell("for its group"));
         let delivery = past.consumed.record(record.stream, record.number);
-        if delivery == Delivery::Reordered && !self.commits_first {
+        if delivery == Delivery::Reordered {
             verdicts.report(Property::KeyOrder, &[node], || {
                 tell("after a later record of the same key")
             });
@@ -110,9 +110,7 @@ impl EventLog {
         if rounds.contains(replays) {
             let again = || tell("although its group had already done so");
             verdicts.report(Property::RecordRepeated, &[node], again);
-            if self.commits_first {
-                verdicts.report(Property::AtMostOnce, &[node], again);
-            }
+            verdicts.report(Property::AtMostOnce, &[node], again);
         }
         rounds.push(*replays);
         past.rounds.insert(record.number, rounds);
@@ -140,9 +138,7 @@ impl EventLog {
                 )
             };
             verdicts.report(Property::RecordLost, &[log], skipped);
-            if !self.commits_first {
-                verdicts.report(Property::AtLeastOnce, &[log], skipped);
-            }
+            verdicts.report(Property::AtLeastOnce, &[log], skipped);
             false
         });
     }

@@ -59,6 +59,7 @@ mod view;
 
 use std::rc::Rc;
 
+use super::display::is_lost_for_good;
 use super::display::undelivered;
 use broker::Broker;
 use clients::{BUFFER_MAX, Client, Publisher, Subscriber};
@@ -385,6 +386,21 @@ impl Protocol for PubSub {
         verdicts: &mut Verdicts,
     ) {
         properties::observe(self, monitor, servers, node, verdicts);
+    }
+
+    fn observe_truth(
+        &self,
+        _: &mut Checked,
+        (servers, truth): (&Servers<'_, Self>, Truth<'_>),
+        _: NodeId,
+        verdicts: &mut Verdicts,
+    ) {
+        if !properties::promise(self).at_least_once
+            && is_lost_for_good(truth, |now| view::deliveries(self, servers, now).0)
+        {
+            let because = || "a message is gone, and no node has a copy".to_string();
+            verdicts.report(info::Property::AtLeastOnce, &[], because);
+        }
     }
 
     fn focus(params: &mut Params, rng: &mut Rng) {

@@ -47,7 +47,7 @@ pub fn observe(
     for (property, is_found, how) in [
         (Property::Delivered, !consumed.seen().is_empty(), ""),
         (Property::InOrder, consumed.reordered() > 0, " after a later one"),
-        (Property::AtMostOnce, promise.at_most_once && consumed.repeated() > 0, " twice"),
+        (Property::AtMostOnce, consumed.repeated() > 0, " twice"),
     ] {
         if is_found {
             let because = || format!("{} has got a message{how}", servers.names.name(node));

@@ -265,10 +265,6 @@ impl Protocol for ReliableLink {
         if let Some((number, Delivery::InOrder)) = consumed.last() {
             verdicts.report(Property::Delivered, &[RECEIVER], || format!("message {number}"));
         }
-        if !self.acks {
-            return;
-        }
-
         if consumed.repeated() > 0 {
             let because = || "n2 has delivered a message twice".to_string();
             verdicts.report(Property::DeliveredOnce, &[RECEIVER], because);

@@ -292,9 +292,7 @@ impl Protocol for Rpc {
         verdicts: &mut Verdicts,
     ) {
         let (state, names) = (&servers.states[node.index()], servers.names);
-        if self.at_most_once
-            && let Some((number, Delivery::Repeated)) = state.callee.ran.last()
-        {
+        if let Some((number, Delivery::Repeated)) = state.callee.ran.last() {
             verdicts.report(Property::RanAtMostOnce, &[node], || {
                 format!("{} has run call {number} twice", names.name(node))
             });

@@ -43,6 +43,7 @@ mod properties;
 mod queue;
 mod view;
 
+use super::display::is_lost_for_good;
 use super::display::undelivered;
 use consumer::Consumer;
 use info::{Flaw, Note, Param};
@@ -338,6 +339,21 @@ impl Protocol for WorkQueue {
         verdicts: &mut Verdicts,
     ) {
         properties::observe(self, monitor, servers, node, verdicts);
+    }
+
+    fn observe_truth(
+        &self,
+        _: &mut Checked,
+        (servers, truth): (&Servers<'_, Self>, Truth<'_>),
+        _: NodeId,
+        verdicts: &mut Verdicts,
+    ) {
+        if !self.ack_after_work
+            && is_lost_for_good(truth, |now| view::deliveries(self, servers, now).0)
+        {
+            let because = || "a confirmed job is gone, and no node has a copy".to_string();
+            verdicts.report(info::Property::NothingLost, &[], because);
+        }
     }
 
     fn focus(params: &mut Params, rng: &mut Rng) {

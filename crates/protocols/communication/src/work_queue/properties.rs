@@ -27,9 +27,11 @@ pub fn observe(
         verdicts.report(Property::Done, &[node], || format!("job {number}"));
         let doers = consumers(servers).filter(|done| done.seen().contains(number)).count();
         if delivery == Delivery::Repeated || doers > 1 {
-            let property =
-                if config.ack_after_work { Property::DoneTwice } else { Property::DoneAtMostOnce };
-            verdicts.report(property, &[node], || format!("job {number} was done twice"));
+            let because = || format!("job {number} was done twice");
+            verdicts.report(Property::DoneAtMostOnce, &[node], because);
+            if config.ack_after_work {
+                verdicts.report(Property::DoneTwice, &[node], because);
+            }
         }
     }
     if config.ack_after_work

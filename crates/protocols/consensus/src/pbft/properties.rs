@@ -60,8 +60,7 @@ impl Monitor {
         self.lost.retain(|other, due| *other != node || executed < *due);
         if self.lost.len() > f as usize {
             for property in [Property::Agreement, Property::TrueAnswers] {
-                verdicts
-                    .allow_breach(property, "more than f replicas had lost their disks at once");
+                verdicts.lack_disks(property, "more than f replicas had lost their disks at once");
             }
         }
     }

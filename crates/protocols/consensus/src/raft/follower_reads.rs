@@ -13,7 +13,7 @@ use super::notes::Note;
 use super::read_index::{ReadPath, answer_read};
 use super::state::{Read, State};
 use super::{Msg, Raft};
-use interleave_model::spec::KeyValueOp;
+use interleave_model::spec::{KeyValue, KeyValueOp, Service};
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::{Cx, Request};
 
@@ -35,7 +35,7 @@ impl Raft {
     /// Takes such a read. Returns false if it is left to the leader's usual path.
     pub(super) fn serve_read(
         &self,
-        state: &State,
+        state: &mut State,
         request: &Request<KeyValueOp>,
         cx: &mut Cx<'_, Raft>,
     ) -> bool {
@@ -43,6 +43,9 @@ impl Raft {
             let serves = !self.may_stay_behind(state);
             if serves {
                 answer_read(state, request, Note::StaleRead, cx);
+                let reads = &mut state.extras.reads;
+                reads.answered += 1;
+                reads.last_key = KeyValue::part(&request.op).map(Rc::from);
             }
             return serves;
         }

@@ -109,7 +109,7 @@ impl Past {
         self.is_excused |= has_guessed && is_overwhelmed;
         let excuse = "a new ring was created, or as many peers have failed as a list holds";
         verdicts.waive(Property::NoPeerSkipped, self.is_excused.then_some(excuse));
-        if self.is_excused || !state.is_member() {
+        if !state.is_member() {
             return;
         }
 

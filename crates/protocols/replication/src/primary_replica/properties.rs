@@ -170,14 +170,17 @@ impl Monitor {
         let lost =
             self.acknowledged.range(kept, self.acknowledged.len()).any(|(_, client)| *client);
         if lost {
-            let property = if safe { Property::AcknowledgedKept } else { Property::WriteLost };
-            verdicts.report(property, &[state.me], || {
+            let because = || {
                 let name = servers.names.name(state.me);
                 format!(
                     "write {} was acknowledged, but the primary {name} does not have it",
                     kept + 1
                 )
-            });
+            };
+            verdicts.report(Property::AcknowledgedKept, &[state.me], because);
+            if !safe {
+                verdicts.report(Property::WriteLost, &[state.me], because);
+            }
         }
         self.acknowledged.truncate(kept);
     }

@@ -134,7 +134,7 @@ impl Monitor {
         self.keys.entry(key.clone()).or_default()
     }
 
-    /// Checks that a read from overlapping quorums knows every write that was acknowledged before it.
+    /// Checks that a read knows every write that was acknowledged before it.
     fn check_read(
         &mut self,
         (client, number): (NodeId, u64),
@@ -144,9 +144,8 @@ impl Monitor {
     ) {
         let reads = &mut self.servers[check.state.me.index()].reads;
         let acknowledged = reads.remove(&(client, number)).unwrap_or_default();
-        let QuorumStore { read, write, copies, sloppy, .. } = *check.engine;
         let mut writes = (0..).map(NodeId).zip(acknowledged.0);
-        if read + write > copies && !sloppy && writes.any(|dot| !copy.seen.has(dot)) {
+        if writes.any(|dot| !copy.seen.has(dot)) {
             let client = check.name(client);
             check.found(
                 Property::LatestWriteRead,
@@ -178,7 +177,7 @@ impl Monitor {
         writer.written = number;
 
         let copy = check.state.copy(key);
-        if check.engine.siblings && !writer.shown.iter().all(|dot| has_replaced(&copy, *dot)) {
+        if !writer.shown.iter().all(|dot| has_replaced(&copy, *dot)) {
             let client = check.name(client);
             let what = format!("keeps a value of {key} that {client} had seen before its write");
             check.found(Property::NoFalseConflict, what);
@@ -226,15 +225,14 @@ impl Monitor {
             }
             let mut unseen = self.keys.get(key).into_iter().flat_map(|key| &key.unseen);
             if let Some((by, _)) = unseen.find(|dot| has_replaced(copy, **dot)) {
-                let property = if check.engine.siblings {
-                    Property::NoLostUpdate
-                } else {
-                    Property::WriteDropped
-                };
-                check.verdicts.report(property, &[me], || {
+                let because = || {
                     let (name, by) = (names.name(me), names.name(*by));
                     format!("{name} has lost a value of {key} from {by}, which no client had read")
-                });
+                };
+                check.verdicts.report(Property::NoLostUpdate, &[me], because);
+                if !check.engine.siblings {
+                    check.verdicts.report(Property::WriteDropped, &[me], because);
+                }
             }
         }
     }

@@ -21,6 +21,8 @@ pub struct Picks {
     round: Vec<u32>,
     /// The last server of each hashed key, and a bit for each server that was in service then.
     homes: BTreeMap<u32, (u32, u64)>,
+    /// The policy under which the keys went there.
+    policy: Option<Policy>,
 }
 
 impl Picks {
@@ -31,6 +33,9 @@ impl Picks {
         verdicts: &mut Verdicts,
     ) {
         let policy = balancer.policy;
+        if self.policy.replace(policy) != Some(policy) {
+            self.homes.clear();
+        }
         for (property, applies) in [
             (Property::ExactShares, matches!(policy, Policy::RoundRobin | Policy::Weighted)),
             (
@@ -56,14 +61,9 @@ impl Picks {
             Change::Closed { server } => self.open[server] -= 1,
             Change::Opened { server, key } => {
                 let pick = Pick { balancer, server, names };
-                match balancer.policy {
-                    Policy::RoundRobin | Policy::Weighted => self.check_share(pick, verdicts),
-                    Policy::LeastConnections | Policy::TwoChoices => {
-                        self.check_load(pick, verdicts)
-                    }
-                    Policy::Hash => self.check_home(pick, key, verdicts),
-                    Policy::Random => {}
-                }
+                self.check_share(pick, verdicts);
+                self.check_load(pick, verdicts);
+                self.check_home(pick, key, verdicts);
                 self.open[server] += 1;
             }
         }

@@ -47,15 +47,16 @@ impl Monitor {
                             *highest = version.max(*highest);
                         }
                         (Some(version), Some(floor)) if version < floor => {
-                            let property = if config.leases {
-                                Property::FreshReads
-                            } else {
-                                Property::StaleRead
+                            let because = || {
+                                let app = names.name(node);
+                                format!(
+                                    "{app} reads {key} = {version}, but {floor} was acknowledged before that read began"
+                                )
                             };
-                            verdicts.report(property, &[node], || {
-                            let app = names.name(node);
-                            format!("{app} reads {key} = {version}, but {floor} was acknowledged before that read began")
-                        });
+                            verdicts.report(Property::FreshReads, &[node], because);
+                            if !config.leases {
+                                verdicts.report(Property::StaleRead, &[node], because);
+                            }
                         }
                         _ => {}
                     }

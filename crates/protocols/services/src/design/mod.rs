@@ -91,6 +91,7 @@ use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Board, Card, Field, Icon, MessageView, NodeView, Tone};
 use interleave_sim::Exceptions;
 use interleave_sim::action::Action;
+use interleave_sim::doubt::Doubt;
 use interleave_sim::info::{Info, Params};
 use interleave_sim::load::{Arrival, USUAL_SIZE, size_with};
 use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
@@ -138,6 +139,25 @@ impl Design {
                 Node::Machine(Box::new(machine.crashed(&self.plan, loses_disk)))
             }
             _ => old.clone(),
+        }
+    }
+}
+
+/// The properties that only some designs guarantee.
+const CONDITIONAL: [Property; 4] = [
+    Property::ReadYourWrites,
+    Property::AcknowledgedKept,
+    Property::NothingExpired,
+    Property::MessagesKept,
+];
+
+impl Design {
+    /// A goal is checked even if the design cannot guarantee it, but then a run can only refute it.
+    fn doubt_goals(&self, has_failed_over: bool, verdicts: &mut Verdicts) {
+        for property in CONDITIONAL.into_iter().filter(|it| self.goals.contains(&it.id())) {
+            if let Some(why) = properties::not_guaranteed(property, &self.plan, has_failed_over) {
+                verdicts.doubts(property).raise(Doubt::Lasting(why));
+            }
         }
     }
 }
@@ -314,11 +334,10 @@ impl Protocol for Design {
     }
 
     fn waive(&self, verdicts: &mut Verdicts) {
-        use Property::{AcknowledgedKept, MessagesKept, NothingExpired, ReadYourWrites};
-        for property in [ReadYourWrites, AcknowledgedKept, NothingExpired, MessagesKept] {
-            let why = properties::not_guaranteed(property, &self.plan);
-            verdicts.waive(property, why.filter(|_| !self.goals.contains(&property.id())));
+        for property in CONDITIONAL.into_iter().filter(|it| !self.goals.contains(&it.id())) {
+            verdicts.waive(property, properties::not_guaranteed(property, &self.plan, true));
         }
+        self.doubt_goals(false, verdicts);
     }
 
     fn observe_truth(
@@ -328,6 +347,9 @@ impl Protocol for Design {
         node: NodeId,
         verdicts: &mut Verdicts,
     ) {
+        if servers.states[node.index()].database().is_some_and(|it| it.store.epoch > 1) {
+            self.doubt_goals(true, verdicts);
+        }
         properties::check(
             &self.plan,
             monitor,

@@ -20,8 +20,12 @@ pub struct Monitor {
     writes: u64,
 }
 
-/// Why a design does not guarantee a property, if it does not.
-pub fn not_guaranteed(property: Property, plan: &Plan) -> Option<&'static str> {
+/// Why a design does not guarantee a property, if it does not: in any run, or in one without failover.
+pub fn not_guaranteed(
+    property: Property,
+    plan: &Plan,
+    may_fail_over: bool,
+) -> Option<&'static str> {
     let (parts, requests) = (&plan.blueprint.parts, plan.blueprint.requests.len());
     let mut parts = parts.iter().enumerate();
     match property {
@@ -32,16 +36,20 @@ pub fn not_guaranteed(property: Property, plan: &Plan) -> Option<&'static str> {
                     |access| (0..requests).any(|it| plan.surely_written(index, it, access) != 0);
                 (writes(Access::Read) || writes(Access::Write)).then_some("writes wait in a queue")
             }
-            Details::Database(rules) if rules.failover.is_some() => {
-                Some("a node that failover has left behind can serve old values")
+            Details::Database(rules)
+                if part.copies > 1 && !rules.is_sync && rules.reads != Reads::Primary =>
+            {
+                Some("replicas lag behind their primary")
             }
-            Details::Database(rules) if part.copies > 1 && !rules.is_sync => {
-                (rules.reads != Reads::Primary).then_some("replicas lag behind their primary")
+            Details::Database(rules) if may_fail_over && rules.failover.is_some() => {
+                Some("a node that failover has left behind can serve old values")
             }
             _ => None,
         }),
         Property::AcknowledgedKept => parts.find_map(|(_, part)| match part.details {
-            Details::Database(rules) if rules.failover.is_some() && !rules.is_sync => {
+            Details::Database(rules)
+                if may_fail_over && rules.failover.is_some() && !rules.is_sync =>
+            {
                 Some("failover can promote a replica that lags")
             }
             _ => None,

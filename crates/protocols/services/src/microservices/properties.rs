@@ -16,7 +16,7 @@ pub fn check(node: &Node, patience: Time, names: NodeNames, verdicts: &mut Verdi
                     format!("{} answers without the result of {lacking} of its calls", name(me))
                 })
             }
-            Deed::Started { age } if policy.deadlines && age > patience => {
+            Deed::Started { age } if age > patience => {
                 verdicts.report(Property::NoExpiredWork, &[me], || {
                     let (age, patience) = (Span(age), Span(patience));
                     format!(

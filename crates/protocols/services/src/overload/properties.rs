@@ -58,7 +58,7 @@ impl Attempts {
         }
 
         let Attempts { retries, successes, .. } = *self;
-        if policy.budget && retries > FIRST_RETRIES + successes / SUCCESSES_PER_RETRY {
+        if retries > FIRST_RETRIES + successes / SUCCESSES_PER_RETRY {
             verdicts.report(Property::RetriesBounded, &[USERS], || {
                 format!("the users have sent {retries} retries, and only {successes} attempts have succeeded")
             });
@@ -110,7 +110,7 @@ impl Admissions {
 pub(super) fn check_server(server: &Node, timeout: Time, verdicts: &mut Verdicts) {
     let (service, waiting) = (server.service(), server.waiting());
     let work = u64::from(waiting) * service.time / u64::from(service.workers);
-    if service.policy.shed_after.is_some() && work > timeout / 2 {
+    if work > timeout / 2 {
         verdicts.report(Property::QueueBounded, &[SERVER], || {
             let (work, timeout) = (Span(work), Span(timeout));
             format!("the queue holds {work} of work, and the timeout is {timeout}")
@@ -121,15 +121,17 @@ pub(super) fn check_server(server: &Node, timeout: Time, verdicts: &mut Verdicts
     for deed in server.deeds() {
         match *deed {
             Deed::Started { age } if age > timeout => {
-                let property =
-                    if has_deadlines { Property::NoExpiredWork } else { Property::WorkWasted };
-                verdicts.report(property, &[SERVER], || {
+                let because = || {
                     format!(
                         "the server starts a call that has waited {}, and the timeout is {}",
                         Span(age),
                         Span(timeout)
                     )
-                });
+                };
+                verdicts.report(Property::NoExpiredWork, &[SERVER], because);
+                if !has_deadlines {
+                    verdicts.report(Property::WorkWasted, &[SERVER], because);
+                }
             }
             _ => {}
         }

@@ -103,17 +103,16 @@ impl Record {
         if !process.from[name.sender.index()].add(name.number) {
             return judge.says(Property::Integrity, "for the second time");
         }
-        if earlier && judge.order != Order::None {
+        if earlier {
             judge.says(Property::FifoOrder, "before an earlier one of the same sender");
         }
         if let Some(place) = missing {
             let cause = Name { sender: NodeId(place as u32), number: before.0[place] };
             let cause = format!("before {}, which was sent earlier", cause.show(judge.names));
-            let promised = judge.order >= Order::Causal;
-            judge.says(
-                if promised { Property::CausalOrder } else { Property::CausalityMissed },
-                &cause,
-            );
+            judge.says(Property::CausalOrder, &cause);
+            if judge.order < Order::Causal {
+                judge.says(Property::CausalityMissed, &cause);
+            }
         }
         process.past.merge(&before);
         process.past.raise(name.sender, name.number);
@@ -132,11 +131,10 @@ impl Record {
                 let number = place + 1;
                 let other = other.show(judge.names);
                 let text = format!("in place {number}, where others have delivered {other}");
-                let promised = judge.order == Order::Total;
-                judge.says(
-                    if promised { Property::TotalOrder } else { Property::OrdersDiffer },
-                    &text,
-                );
+                judge.says(Property::TotalOrder, &text);
+                if judge.order != Order::Total {
+                    judge.says(Property::OrdersDiffer, &text);
+                }
             }
             Some(_) => {}
         }

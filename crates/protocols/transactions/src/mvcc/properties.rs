@@ -43,9 +43,7 @@ pub fn observe(
     verdicts: &mut Verdicts,
 ) {
     snapshots_kept(mvcc, monitor, state, node, verdicts);
-    if mvcc.rules.locks_writes() {
-        one_writer(state, node, verdicts);
-    }
+    one_writer(state, node, verdicts);
     if monitor.judged == state.journal.count {
         return;
     }

@@ -16,6 +16,7 @@ use super::clock::Clock;
 use super::keyed::KeyedTimers;
 use super::network::{LossReason, Network};
 use super::queue::{Due, Entry, MAX_SLOTS, Queue};
+use super::quiet::Disturbances;
 use super::stream::Flow;
 use crate::basics::rng::{Rng, Stream};
 use crate::description::load::{Slowdown, USUAL_SIZE};
@@ -76,8 +77,8 @@ pub struct Core {
     pub(crate) own_work: u64,
     /// What pictures show of the messages under load.
     pub(crate) stream: Option<Box<Flow>>,
-    /// The time until which the actions so far disturb the cluster.
-    pub(crate) disturbed_until: Option<Time>,
+    /// Until when the actions so far disturb the cluster. Only runs of the user's code record that.
+    pub(crate) disturbances: Option<Box<Disturbances>>,
     /// What handlers have reported of their work, in ordinary events.
     pub(crate) effort: u64,
     /// True once a handler has ended the run.
@@ -242,7 +243,7 @@ impl Core {
             by_hand: Vec::new(),
             own_work: 0,
             stream: None,
-            disturbed_until: None,
+            disturbances: None,
             effort: 0,
             is_halted: false,
             limits: None,

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::replay::{Exchange, read, read_answer};
+use super::replay::{Exchange, Finding, read, read_answer};
 use crate::formats::jepsen::events::{Call, Calls};
 use crate::formats::jepsen::values::Datum;
 use interleave_check::workloads::{Checker, CounterChecker, SetChecker};
@@ -16,7 +16,8 @@ pub struct Object<C: Checker> {
     pub exchanges: Vec<Exchange<C>>,
 }
 
-/// As in Jepsen's `set-full`, nil is empty, an element may be listed twice, and other values are ignored.
+/// As in Jepsen's `set-full`, nil is empty and an element may be listed twice. Other values than whole
+/// numbers are left to [`foreign_element`].
 pub fn sets(calls: &Calls) -> Result<Vec<Object<SetChecker>>, String> {
     objects(calls, i64::MAX, "a list of whole numbers", |found| {
         let items = if *found == Datum::Nil { &[] } else { found.list()? };
@@ -133,10 +134,19 @@ fn pair(value: &Datum) -> Option<&[Datum; 2]> {
     value.list()?.try_into().ok()
 }
 
-/// Returns a value in the answer to a read that is no whole number, such as a number in quotes.
-pub fn foreign_element(calls: &Calls, read: usize) -> Option<String> {
-    let found = Layout::of(calls).found(&calls.all[read])?.list()?;
-    found.iter().find(|it| calls.words.integer(it).is_none()).map(|it| calls.words.print(it))
+/// Finds a value in the answer to a read that is no whole number, as all that are added are.
+pub fn foreign_element(calls: &Calls, read: &Exchange<SetChecker>) -> Option<Finding> {
+    let call = Some(&calls.all[read.call]).filter(|_| read.op == GrowOp::Read)?;
+    let found = Layout::of(calls).found(call)?.list()?;
+    let foreign = calls.words.print(found.iter().find(|it| calls.words.integer(it).is_none())?);
+    let why = format!("a read lists {foreign}, but only whole numbers were added");
+    Some(Finding { call: read.call, why })
+}
+
+/// Returns true if all calls are reads, and one finds an empty list, as only sets can be.
+pub fn are_reads_of_nothing(calls: &Calls) -> bool {
+    let is_empty = |call: &Call| call.ok().is_some_and(|end| end.value.list() == Some(&[]));
+    calls.all.iter().all(|call| is_read(calls, call)) && calls.all.iter().any(is_empty)
 }
 
 fn is_read(calls: &Calls, call: &Call) -> bool {
@@ -159,5 +169,17 @@ impl<C: Checker<Op = GrowOp>> Object<C> {
         last.extend(self.exchanges.iter().map(|it| (calls.all[it.call].process, it.call)));
         let is_final = |call: &Call| Some(call.at) >= end && call.ok().is_some();
         last.into_values().filter(|place| is_final(&calls.all[*place])).collect()
+    }
+}
+
+impl Object<CounterChecker> {
+    /// Returns true if a read shows an addition, or has begun after one had succeeded.
+    pub fn tests_additions(&self, calls: &Calls) -> bool {
+        let additions = self.exchanges.iter().filter(|it| it.op != GrowOp::Read);
+        let first = additions.filter_map(|it| Some(calls.all[it.call].ok()?.at)).min();
+        self.exchanges.iter().any(|read| match read.out {
+            Some(Some(0)) => first.is_some_and(|first| first <= calls.all[read.call].at),
+            out => out.flatten().is_some(),
+        })
     }
 }

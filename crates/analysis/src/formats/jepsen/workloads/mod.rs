@@ -18,8 +18,8 @@ use interleave_check::workloads::SetChecker;
 use interleave_model::spec::Consistency;
 use interleave_scenario::diagnostic::{one_of, quote};
 use kafka::Logs;
-use replay::Finding;
-use verdicts::{Verdict, counters, echoes, ids, logs, sets};
+use replay::{Finding, Verdict};
+use verdicts::{counters, echoes, ids, logs, sets};
 
 /// The most characters of a value, and of a finding.
 const VALUE_MAX: usize = 60;
@@ -38,15 +38,19 @@ pub(super) enum Workload {
 impl Workload {
     /// Returns the workload that the functions of the calls show, if it is one of these.
     pub fn of(calls: &Calls) -> Option<Workload> {
-        calls.all.iter().find_map(|call| match calls.function(call) {
-            "echo" => Some(Workload::Echo),
-            "generate" => Some(Workload::UniqueIds),
-            "broadcast" => Some(Workload::Broadcast),
-            "add" if convergent::are_counters(calls) => Some(Workload::Counter),
-            "add" => Some(Workload::Set),
-            "send" | "poll" => Some(Workload::Kafka),
-            _ => None,
-        })
+        calls
+            .all
+            .iter()
+            .find_map(|call| match calls.function(call) {
+                "echo" => Some(Workload::Echo),
+                "generate" => Some(Workload::UniqueIds),
+                "broadcast" => Some(Workload::Broadcast),
+                "add" if convergent::are_counters(calls) => Some(Workload::Counter),
+                "add" => Some(Workload::Set),
+                "send" | "poll" => Some(Workload::Kafka),
+                _ => None,
+            })
+            .or_else(|| convergent::are_reads_of_nothing(calls).then_some(Workload::Set))
     }
 
     pub fn name(self) -> &'static str {

@@ -22,6 +22,21 @@ pub struct Finding {
     pub why: String,
 }
 
+/// The events of calls, in the order of those that have the same number.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Phase {
+    Answer,
+    Call,
+    Refusal,
+}
+
+pub enum Verdict {
+    /// With a finding that only a stricter reading of the history would count.
+    Valid(Option<Finding>),
+    Invalid(Finding),
+    Undecided(String),
+}
+
 /// Reads the value of a request, or of an answer. The error says that it should be `wanted`.
 pub fn read<'a, T>(
     (value, line): (&'a Datum, u32),
@@ -43,23 +58,28 @@ pub fn read_answer<'a, T>(
     call.ok().map(|end| read((&end.value, end.line), wanted, answer)).transpose()
 }
 
-/// Returns the first violation. A call that `is_fresh` has to show all that was known when it began.
+/// Judges the calls up to the first violation. A call that `is_fresh` has to show all that was known when it began.
 pub async fn replay<C: Checker>(
     calls: &Calls,
     exchanges: &[Exchange<C>],
     checker: &mut C,
     is_fresh: &dyn Fn(usize) -> bool,
-) -> Option<Finding> {
+) -> Verdict {
     let mut events = Vec::new();
     for (place, exchange) in exchanges.iter().enumerate() {
         let Call { at, end, .. } = &calls.all[exchange.call];
-        let end = end.as_ref().filter(|end| end.kind == Kind::Fail || exchange.out.is_some());
-        events.push((*at, true, place));
-        events.extend(end.map(|end| (end.at, false, place)));
+        events.push((*at, Phase::Call, place));
+        match end {
+            // A call that fails never had an effect, so no answer may show it in the meantime.
+            Some(end) if end.kind == Kind::Fail => events.push((*at, Phase::Refusal, place)),
+            Some(end) if exchange.out.is_some() => events.push((end.at, Phase::Answer, place)),
+            _ => {}
+        }
     }
     events.sort_unstable();
 
-    for (count, (now, begins, place)) in (1..).zip(events) {
+    let mut result = Verdict::Valid(None);
+    for (count, (now, phase, place)) in (1..).zip(events) {
         let Exchange { call, op, out } = &exchanges[place];
         let Call { process, at, .. } = calls.all[*call];
         let client = &calls.processes[process as usize];
@@ -72,20 +92,24 @@ pub async fn replay<C: Checker>(
             settled: is_fresh(*call).then_some(at.into()),
         };
         let verdict = match out {
-            _ if begins => {
+            _ if phase == Phase::Call => {
                 checker.begin(observed);
                 Ok(())
             }
             Some(out) => checker.answer(observed, out),
             None => checker.refuse(observed),
         };
-        // Each answer was read by the form of its request, and these checkers never give up.
-        if let Err(Anomaly::Wrong(why) | Anomaly::Lost(why)) = verdict {
-            return Some(Finding { call: *call, why });
+        match verdict {
+            Err(Anomaly::Wrong(why) | Anomaly::Lost(why)) => {
+                return Verdict::Invalid(Finding { call: *call, why });
+            }
+            Err(Anomaly::Undecided(why)) => result = Verdict::Undecided(why.into()),
+            // Each answer was read by the form of its request, so it fits that.
+            Ok(()) | Err(Anomaly::Misfit) => {}
         }
         if count % TURN == 0 {
             end_turn().await;
         }
     }
-    None
+    result
 }

@@ -4,24 +4,22 @@ use std::sync::Arc;
 
 use super::convergent::{self, Object};
 use super::kafka::Logs;
-use super::replay::{Exchange, Finding, replay};
+use super::replay::{Exchange, Finding, Verdict, replay};
 use crate::formats::jepsen::events::{Call, Calls};
 use interleave_check::turns::end_turn;
 use interleave_check::workloads::{
     Checker, CounterChecker, EchoChecker, KafkaChecker, SetChecker, UniqueIdsChecker,
 };
-use interleave_model::spec::workloads::GrowOp;
+use interleave_model::spec::workloads::{GrowOp, KafkaOut};
 
 const NO_READ: &str = "no read succeeded";
-
-pub enum Verdict {
-    /// With a finding that only a stricter reading of the history would count.
-    Valid(Option<Finding>),
-    Invalid(Finding),
-    Undecided(String),
-}
+const NO_LATER_READ: &str = "no read began after an addition had succeeded";
 
 impl Verdict {
+    fn violation(self) -> Option<Finding> {
+        if let Verdict::Invalid(finding) = self { Some(finding) } else { None }
+    }
+
     fn badness(&self) -> u8 {
         match self {
             Verdict::Valid(None) => 0,
@@ -45,10 +43,12 @@ pub async fn echoes(calls: Arc<Calls>, all: Vec<Exchange<EchoChecker>>) -> Verdi
     if calls.all.iter().all(|call| call.end.is_none()) {
         return Verdict::Undecided("no call has ended".into());
     }
-    let finding = replay(&calls, &all, &mut EchoChecker, &|_| false).await.or_else(|| {
-        let call = calls.all.iter().position(|call| call.end.is_some() && call.ok().is_none())?;
-        Some(Finding { call, why: format!("“{}” does not come back", all[call].op) })
-    });
+    let finding =
+        replay(&calls, &all, &mut EchoChecker, &|_| false).await.violation().or_else(|| {
+            let call =
+                calls.all.iter().position(|call| call.end.is_some() && call.ok().is_none())?;
+            Some(Finding { call, why: format!("“{}” does not come back", all[call].op) })
+        });
     finding.map_or(Verdict::Valid(None), Verdict::Invalid)
 }
 
@@ -56,8 +56,7 @@ pub async fn ids(calls: Arc<Calls>, all: Vec<Exchange<UniqueIdsChecker>>) -> Ver
     if all.iter().all(|exchange| exchange.out.is_none()) {
         return Verdict::Undecided("no call succeeded".into());
     }
-    let finding = replay(&calls, &all, &mut UniqueIdsChecker::default(), &|_| false).await;
-    finding.map_or(Verdict::Valid(None), Verdict::Invalid)
+    replay(&calls, &all, &mut UniqueIdsChecker::default(), &|_| false).await
 }
 
 /// The verdict on linearizability, given the first read that is wrong or stale.
@@ -117,21 +116,23 @@ async fn set(
 ) -> Verdict {
     let Some(last) = object.last_read() else { return Verdict::Undecided(NO_READ.into()) };
     let all = &object.exchanges;
-    match replay(calls, all, &mut checker.clone(), &|it| is_strict || it == last.call).await {
+    if let Some(finding) = all.iter().find_map(|it| convergent::foreign_element(calls, it)) {
+        return Verdict::Invalid(finding);
+    }
+    match replay(calls, all, &mut checker.clone(), &|it| is_strict || it == last.call)
+        .await
+        .violation()
+    {
         finding if is_strict => strictly(finding),
-        Some(mut finding) => {
-            let foreign = convergent::foreign_element(calls, finding.call);
-            finding
-                .why
-                .extend(foreign.map(|it| format!("; it lists {it}, which is no whole number")));
-            Verdict::Invalid(finding)
-        }
+        Some(finding) => Verdict::Invalid(finding),
         None if last.out.iter().flatten().all(|found| found.is_empty()) => {
-            Verdict::Undecided("no read began after an addition had succeeded".into())
+            Verdict::Undecided(NO_LATER_READ.into())
         }
         None => {
             let finals = object.final_reads(calls);
-            Verdict::Valid(replay(calls, all, &mut checker, &|it| finals.contains(&it)).await)
+            Verdict::Valid(
+                replay(calls, all, &mut checker, &|it| finals.contains(&it)).await.violation(),
+            )
         }
     }
 }
@@ -139,17 +140,21 @@ async fn set(
 /// Maelstrom needs the final reads to be complete, and Jepsen all of them.
 async fn counter(calls: &Calls, object: &Object<CounterChecker>, is_strict: bool) -> Verdict {
     let all = &object.exchanges;
-    let stale = replay(calls, all, &mut CounterChecker::default(), &|_| true).await;
-    if is_strict {
-        return strictly(stale);
-    }
+    let stale = match replay(calls, all, &mut CounterChecker::default(), &|_| true).await {
+        verdict if is_strict => return strictly(verdict.violation()),
+        Verdict::Valid(_) if !object.tests_additions(calls) => {
+            return Verdict::Undecided(NO_LATER_READ.into());
+        }
+        Verdict::Invalid(finding) => finding,
+        verdict => return verdict,
+    };
     let finals = object.final_reads(calls);
     match replay(calls, all, &mut CounterChecker::default(), &|it| finals.contains(&it)).await {
-        Some(finding) => Verdict::Invalid(finding),
-        None if finals.is_empty() && stale.is_some() => Verdict::Undecided(
+        Verdict::Valid(_) if finals.is_empty() => Verdict::Undecided(
             "a read is stale, which is not linearizable, and no final read shows the sum in the end".into(),
         ),
-        None => Verdict::Valid(stale),
+        Verdict::Valid(_) => Verdict::Valid(Some(stale)),
+        verdict => verdict,
     }
 }
 
@@ -157,10 +162,12 @@ pub async fn logs(calls: Arc<Calls>, Logs { exchanges, foreign, unrecorded }: Lo
     let mut checker = KafkaChecker::new(calls.processes.len());
     if let Some(finding) = foreign {
         return Verdict::Invalid(finding);
-    } else if exchanges.iter().all(|exchange| exchange.out.is_none()) {
-        return Verdict::Undecided("no send or poll succeeded".into());
-    } else if let Some(finding) = replay(&calls, &exchanges, &mut checker, &|_| false).await {
-        return Verdict::Invalid(finding);
+    } else if let wrong @ Verdict::Invalid(_) =
+        replay(&calls, &exchanges, &mut checker, &|_| false).await
+    {
+        return wrong;
+    } else if !exchanges.iter().any(|exchange| matches!(exchange.out, Some(KafkaOut::Sent(_)))) {
+        return Verdict::Undecided("no send succeeded".into());
     }
     let unpolled = checker.unpolled().and_then(|(at, why)| {
         let is_send = |call: &Call| call.ok().is_some_and(|end| u64::from(end.at) == at);

@@ -1,0 +1,57 @@
+// Tells the host which fields the invariants miss and which the nodes show, so that a misspelt field
+// does not pass for a kept invariant.
+
+import { emit } from './host.js';
+
+/** Keys that are data, such as those of a store, need not all be reported. */
+const REPORTED_MAX = 200;
+
+/** The fields of nodes, or those of the objects within their values. */
+class Fields {
+  /** @type {Set<string>} */
+  shown = new Set();
+  /** @type {Set<string>} */
+  missed = new Set();
+
+  /** @param {'node' | 'within'} level */
+  constructor(level) {
+    this.level = level;
+    /** An object with this prototype reports the fields that it is asked for in vain. */
+    this.prototype = new Proxy(Object.prototype, {
+      get: (plain, key, object) => {
+        if (typeof key === 'string' && !(key in plain)) this.miss(key);
+        return Reflect.get(plain, key, object);
+      },
+    });
+  }
+
+  /** @param {string} name */
+  show(name) {
+    if (this.shown.has(name)) return;
+    this.shown.add(name);
+    if (this.shown.size <= REPORTED_MAX || this.missed.has(name)) emit('evidence', `shown ${this.level}`, name);
+  }
+
+  /** @param {string} name */
+  miss(name) {
+    if (this.shown.has(name) || this.missed.has(name) || this.missed.size === REPORTED_MAX) return;
+    this.missed.add(name);
+    emit('evidence', `missed ${this.level}`, name);
+  }
+}
+
+export const ofNodes = new Fields('node');
+export const within = new Fields('within');
+
+/**
+ * Notes the fields that a change of a node's values brings.
+ * @type {(patch: import('./changes.js').Patch | 0, fields?: Fields) => void}
+ */
+export function noteFields(patch, fields = ofNodes) {
+  for (let at = 2; patch && at < patch.length; at += 2) {
+    if (!Array.isArray(patch[at])) continue;
+    const { 0: kind, 1: keys, 2: items } = patch[at];
+    for (let key = 2; kind === 'object' && key < keys.length; key += 2) fields.show(keys[key]);
+    noteFields(items, within);
+  }
+}

@@ -1,0 +1,206 @@
+//! The outcomes of `check`, `fuzz` and code tasks for the user's own code.
+
+use interleave::check::turns::finish;
+use interleave::lesson::code::CodeTask;
+use interleave::lesson::read::read_full;
+use interleave::lesson::{editions, library};
+
+use super::{FAILS, HOLDS, UNDECIDED, case, expect, scenario};
+
+const ECHO: &str =
+    "node.on('echo', (req) => node.reply(req, { type: 'echo_ok', echo: req.body.echo }));";
+const FUZZ: &str = "fuzz - --seeds 2 --faults none";
+
+#[test]
+fn a_store_is_checked_however_many_calls_a_key_has() {
+    let puts = (0..450).map(|it| format!("at {}ms c1 put x {}; ", 100 + 10 * it, it % 5));
+    let lines = format!(
+        "own_kv nodes=1 clients=1; network delay=1ms; {}at 5s c1 get x",
+        String::from_iter(puts)
+    );
+    let store = |value| {
+        let code = format!(
+            "node.on('write', (req) => node.reply(req, {{ type: 'write_ok' }}));
+             node.on('read', (req) => node.reply(req, {{ type: 'read_ok', value: {value} }}));"
+        );
+        scenario(&lines, &code)
+    };
+    expect("check -", &store("'never written'"), FAILS, "reads x = never written");
+    expect("check -", &store("3"), FAILS, "reads x = 3");
+    expect("check -", &store("4"), HOLDS, "passed");
+}
+
+#[test]
+fn a_fault_elsewhere_does_not_excuse_a_node_that_must_always_answer() {
+    expect("check -", &case("available-total-exempt.scenario"), FAILS, "n1 does not answer");
+    let with = |fault| {
+        let lines = "own_echo nodes=3 clients=2 available=total; at 2s c1 echo a; at 2s c2 echo b";
+        let code = format!("if (node.nodeId() === 'n1') node.on('echo', () => {{}});\nelse {ECHO}");
+        scenario(&format!("{lines}; {fault}; until 8s"), &code)
+    };
+    for fault in [
+        "at 2.5s crash n3",
+        "at 2.5s partition n1 | n2 n3",
+        "at 1s cut n1 > n2; at 2.5s heal",
+        "from 1s to 4s drop n1 > n2",
+        "from 1s to 4s delay all > n3 2s",
+    ] {
+        expect("check -", &with(fault), FAILS, "n1 does not answer");
+    }
+    for fault in [
+        "at 1.9s crash n1; at 2.5s restart n1",
+        "at 1.9s pause n1 for 1s",
+        "at 1s cut c1 > n1; at 2.5s heal",
+        "from 1s to 2.1s drop c1 > n1",
+        "at 2s drop c1 > n1",
+    ] {
+        expect("check -", &with(fault), HOLDS, "passed");
+    }
+}
+
+#[test]
+fn a_majority_must_answer_during_a_long_pause() {
+    let lines = "own_echo nodes=3 clients=1 available=majority; at 0.5s pause n3 for 9s; at 4s c1 echo a; until 8s";
+    expect("check -", &scenario(lines, "node.on('echo', () => {});"), FAILS, "reaches a majority");
+}
+
+#[test]
+fn code_that_has_answered_nothing_is_undecided() {
+    let text = scenario("own_echo available=none; at 1s c1 echo a", "node.on('echo', () => {});");
+    expect("check -", &text, UNDECIDED, "no request has been answered");
+    expect(FUZZ, &text, UNDECIDED, "no request has been answered");
+}
+
+#[test]
+fn a_lossy_network_does_not_let_a_lost_update_pass() {
+    let code = "const seen = [];
+        node.on('broadcast', (req) => { seen.push(req.body.message); node.reply(req, { type: 'broadcast_ok' }); });
+        node.on('read', (req) => node.reply(req, { type: 'read_ok', messages: seen }));";
+    let with =
+        |lines| scenario(&format!("own_broadcast nodes=2; at 1s c1 broadcast 7; {lines}"), code);
+    expect("check -", &with("network loss=0.1%; at 4s c2 read"), UNDECIDED, "misses an old update");
+    expect("check -", &with("network loss=0.1%; at 4s c1 read"), HOLDS, "passed");
+    expect("check -", &with("at 4s c2 read"), FAILS, "nothing_lost");
+    expect("check -", &with("at 2s c2 read"), HOLDS, "passed");
+    expect(
+        "check -",
+        &with("at 2s c2 read; expect always nothing_lost"),
+        UNDECIDED,
+        "no read came",
+    );
+    expect("check -", &with("expect always few_messages"), UNDECIDED, "100 operations");
+}
+
+#[test]
+fn an_invariant_that_checks_nothing_is_undecided() {
+    for command in ["check -", FUZZ] {
+        expect(
+            command,
+            &case("invariant-no-return.scenario"),
+            UNDECIDED,
+            "has not returned true or false",
+        );
+        expect(command, &case("invariant-misspelt-field.scenario"), UNDECIDED, "reads `rol`");
+    }
+    let with = |check| {
+        let code = format!(
+            "node.show({{ state: {{ term: 1 }}, log: [{{ index: 1 }}], votes: {{}} }});
+             node.invariant('x', (nodes) => {check});\n{ECHO}"
+        );
+        scenario("own_echo; at 1s c1 echo a", &code)
+    };
+    for (check, code, words) in [
+        ("nodes.every((it) => it.state.trem !== 2)", UNDECIDED, "reads `.trem`"),
+        ("nodes.every(({ log }) => log[0].idx !== 2)", UNDECIDED, "reads `.idx`"),
+        ("nodes.every(({ term }) => term !== 2)", UNDECIDED, "reads `term`"),
+        (
+            "{ for (const it of nodes) if (it.state.term > 1) console.assert(false); }",
+            UNDECIDED,
+            "“x”",
+        ),
+        ("nodes.every((it) => it.state.term === 1 && !it.votes[it.id])", HOLDS, "passed"),
+        ("console.assert(JSON.stringify(nodes).includes('term'))", HOLDS, "passed"),
+        ("nodes.every((it) => it.state.trem === 1)", FAILS, "is broken"),
+    ] {
+        expect("check -", &with(check), code, words);
+    }
+}
+
+#[test]
+fn evidence_from_any_run_of_a_test_counts() {
+    let code = format!(
+        "if (node.disk.has('started')) node.show({{ restarted: true }});
+         node.disk.set('started', true);
+         node.invariant('x', (nodes) => nodes.every((it) => it.restarted !== false));\n{ECHO}"
+    );
+    let text = scenario("own_echo", &code);
+    expect(FUZZ, &text, UNDECIDED, "reads `restarted`");
+    expect("fuzz - --seeds 6 --faults crashes,none", &text, HOLDS, "survives");
+}
+
+fn raft_tasks(markdown: &str) -> Vec<CodeTask> {
+    let lesson = read_full("challenge-build-raft", markdown).expect("a lesson");
+    let quick = |mut task: CodeTask| {
+        task.plan.stages.truncate(1);
+        task.plan.runs = 1;
+        task
+    };
+    lesson.steps.iter().filter_map(CodeTask::of).map(quick).collect()
+}
+
+fn todays_raft() -> &'static str {
+    library::TEXTS.iter().find(|(id, _)| *id == "challenge-build-raft").expect("the lesson").1
+}
+
+#[test]
+fn the_invariant_of_the_raft_challenge_refuses_a_log_that_is_no_array() {
+    let text = case("raft-invariant-log-object.scenario");
+    expect("check -", &text, UNDECIDED, "has not returned true or false");
+
+    let is_given = |line: &&str| line.starts_with("invariant |");
+    let task = raft_tasks(todays_raft())[0].scenario("");
+    let lines = text.lines().filter(|line| !is_given(line)).chain(task.lines().filter(is_given));
+    expect("check -", &Vec::from_iter(lines).join("\n"), FAILS, "must show log as an array");
+}
+
+#[test]
+fn code_that_hides_its_state_solves_the_raft_challenge_only_in_edition_6() {
+    let earlier = editions::in_edition("challenge-build-raft", 6).expect("a version");
+    let [then, now] =
+        [&earlier.text().expect("a text"), todays_raft()].map(|it| raft_tasks(it).remove(1));
+    let solution = then.solution.clone().expect("a solution");
+    for (shown, hidden) in
+        [("  log: log", "  entries: log"), ("role, term, commit,", "role, commit,")]
+    {
+        let code = solution.replace(shown, hidden);
+        assert_ne!(code, solution);
+        assert_eq!(finish(then.refute(&code)), Ok(None));
+        assert!(finish(now.refute(&code)).unwrap().expect("a failure").why.contains("must show"));
+    }
+}
+
+#[test]
+fn a_task_needs_the_fields_of_its_invariants_and_its_author_hears_of_a_silent_one() {
+    let lesson = |check: &str| {
+        let run =
+            format!("interleave 1\nown_echo\ninvariant | node.invariant('x', (nodes) => {check});");
+        format!(
+            "---\ntitle: Echo\nquestion: How?\ntopic: Code\nabout: rpc\ndescription: An echo.\n---\n\n\
+             ```scenario\n{run}\n```\n\n## Answer\nAnswer each request.\n\n\
+             ```js start\nnode.on('echo', () => {{}});\n```\n\n\
+             ```exercise\ngoal: Answer.\nfault kinds: none\nruns: 1\n```\n\n\
+             ```js solution\nnode.show({{ count: 1 }});\n{ECHO}\n```\n"
+        )
+    };
+    let task = |text: &str| CodeTask::of(&read_full("echo", text).unwrap().steps[0]).unwrap();
+
+    let sound = lesson("nodes.every((it) => it.count !== 2)");
+    expect("check -", &sound, HOLDS, "passed");
+    let refutation = finish(task(&sound).refute(ECHO)).unwrap().expect("no solution");
+    assert!(refutation.is_undecided && refutation.why.contains("`count`"), "{refutation:?}");
+
+    let silent = lesson("{ if (nodes.some((it) => it.count === 2)) return false; }");
+    expect("check -", &silent, UNDECIDED, "has not returned true or false");
+    let task = task(&silent);
+    assert_eq!(finish(task.refute(task.solution.as_ref().unwrap())), Ok(None));
+}

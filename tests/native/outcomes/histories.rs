@@ -1,0 +1,60 @@
+//! The outcomes of `history`.
+
+use super::{FAILS, HOLDS, UNDECIDED, case, expect};
+
+/// Returns a history, given its events as `process type function value` with `; ` between them.
+fn history(events: &str) -> String {
+    let line = |event: &str| {
+        let [process, kind, function, value] = *Vec::from_iter(event.splitn(4, ' ')) else {
+            panic!("{event}")
+        };
+        format!("{{:process {process}, :type :{kind}, :f :{function}, :value {value}}}\n")
+    };
+    events.split("; ").map(line).collect()
+}
+
+#[test]
+fn a_counter_is_checked_however_many_additions_lack_an_answer() {
+    let text = case("counter-odd-sum.edn");
+    expect("history -", &text, FAILS, "cannot add up to");
+    expect("history -", &text.replace(":value 7", ":value 8"), HOLDS, "Valid");
+}
+
+#[test]
+fn a_counter_with_too_many_sums_is_undecided() {
+    let deltas = (1..=40).map(|it: i64| 1_000 * (it.pow(5) * 7_919 % 999_983));
+    let events = deltas.clone().zip(1..).map(|(delta, it)| format!("{it} invoke add {delta}; "));
+    let sum = deltas.sum::<i64>() / 2_000 * 1_000;
+    let events = String::from_iter(events) + &format!("0 invoke read nil; 0 ok read {sum}");
+    expect("history -", &history(&events), UNDECIDED, "too many sums");
+}
+
+#[test]
+fn a_history_that_tests_no_update_is_undecided() {
+    expect("history -", &case("kafka-no-send.edn"), UNDECIDED, "no send succeeded");
+    expect("history -", &case("broadcast-only-reads.edn"), UNDECIDED, "no read began after");
+    let early = "0 invoke read nil; 0 ok read 0; 1 invoke add 2; 1 ok add 2";
+    expect("history -", &history(early), UNDECIDED, "no read began after");
+}
+
+#[test]
+fn no_read_may_show_an_update_that_fails_later() {
+    for value in ["2", "[2]"] {
+        let events = format!("0 invoke add 2; 1 invoke read nil; 1 ok read {value}; 0 fail add 2");
+        expect("history -", &history(&events), FAILS, "Invalid");
+    }
+}
+
+#[test]
+fn a_set_may_not_invent_a_text() {
+    let events = r#"0 invoke add 2; 0 ok add 2; 1 invoke read nil; 1 ok read [2 "x"]"#;
+    expect("history -", &history(events), FAILS, "a read lists");
+}
+
+#[test]
+fn porcupines_linearization_tells_a_timeout_from_a_read_of_nothing() {
+    let page = case("porcupine-timed-out-read.html");
+    expect("history -", &page, HOLDS, "Linearizable");
+    let stale = page.replace(r#",{"Index":1,"StateDescription":"1"}"#, "");
+    expect("history -", &stale, FAILS, "Not linearizable");
+}

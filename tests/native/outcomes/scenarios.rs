@@ -1,0 +1,107 @@
+//! The outcomes of `check` and `explore` for the built-in systems.
+
+use std::collections::BTreeSet;
+
+use interleave::fuzz;
+use interleave::protocols::CATALOG;
+use interleave::scenario::library;
+use interleave::sim::full_verdict::FullVerdict;
+use interleave::sim::session::Watch;
+
+use super::{FAILS, HOLDS, UNDECIDED, case, expect, scenario};
+
+#[test]
+fn an_expected_property_fails_when_it_is_violated_without_a_promise() {
+    let text = case("expect-always-not-promised.scenario");
+    expect("check -", &text, FAILS, "expected always acknowledged_kept; it broke at step");
+    expect("check -", &text.replace("expect always", "expect violated"), HOLDS, "passed");
+    expect("check -", &text.replace("expect always acknowledged_kept", ""), HOLDS, "not promised");
+}
+
+#[test]
+fn an_expected_property_without_a_promise_does_not_pass_by_luck() {
+    let lucky = |acks| {
+        format!("in_sync_replicas acks={acks}; at 50ms n1 send x; expect always acknowledged_kept")
+    };
+    expect("check -", &scenario(&lucky("1"), ""), UNDECIDED, "it is not promised, because");
+    expect("check -", &scenario(&lucky("all"), ""), HOLDS, "passed");
+
+    let design = case("read-your-writes-by-luck.scenario").replace("until 20s", "until 1s");
+    expect("check -", &design, UNDECIDED, "replicas lag behind their primary");
+    let design = design.replace("reads=replicas", "reads=primary");
+    expect("check -", &design, HOLDS, "passed");
+    let failover = design.replace("until 1s", "at 1s load 0/s\nat 2s crash Db-1\nuntil 60s");
+    expect("check -", &failover, UNDECIDED, "failover has left behind");
+}
+
+#[test]
+fn a_failover_that_loses_no_acknowledged_write_is_luck() {
+    let text = case("async-call-promises-no-write.scenario");
+    expect(
+        "check -",
+        &text,
+        UNDECIDED,
+        "no violation, but failover can promote a replica that lags",
+    );
+}
+
+/// Otherwise `expect always` would be undecided where it should fail.
+#[test]
+fn engines_go_on_checking_the_properties_that_they_do_not_promise() {
+    // These speak of a mechanism that the settings have left out, so nothing can break them.
+    let without_meaning = [
+        "caching ttl_respected",
+        "chord no_peer_skipped",
+        "design messages_kept",
+        "design nothing_expired",
+        "election answer_respected",
+        "election answer_takes_over",
+        "election highest_wins",
+        "microservices bulkheads_hold",
+        "overload failing_server_spared",
+        "overload rate_bounded",
+        "reliable_link acknowledged_delivered",
+    ];
+    let (mut waived, mut breached) = (BTreeSet::new(), BTreeSet::new());
+    let fuzzed = CATALOG.iter().flat_map(|entry| {
+        (0..150).map(|seed| fuzz::scenario_with(entry, seed, fuzz::params(entry, seed)))
+    });
+    let stale_read = library::find("raft-stale-read").expect("an entry").scenario().expect("valid");
+    for scenario in fuzzed.chain([stale_read]) {
+        let mut run = scenario.start(Watch::PROPERTIES).expect("it starts");
+        let name = |it: FullVerdict| format!("{} {}", scenario.entry.info.id, it.property.id);
+        let ids =
+            Vec::from_iter(run.full_verdicts().into_iter().filter(|it| !it.is_promised).map(name));
+        if ids.iter().any(|id| !breached.contains(id)) {
+            run.run_to(scenario.until, u64::MAX);
+            breached
+                .extend(run.full_verdicts().into_iter().filter(|it| it.breach.is_some()).map(name));
+        }
+        waived.extend(ids);
+    }
+    assert_eq!(Vec::from_iter(waived.difference(&breached)), without_meaning);
+}
+
+#[test]
+fn a_history_without_answers_is_undecided() {
+    let text = case("history-no-answers.scenario");
+    expect("check -", &text, UNDECIDED, "no call succeeded");
+    expect("check - --json", &text, UNDECIDED, r#""result": "undecided""#);
+    expect("check -", &text.replace("history", "history not"), UNDECIDED, "no call succeeded");
+    expect("check -", &(text + "expect at 1s n1 up\n"), FAILS, "n1 was down");
+}
+
+#[test]
+fn a_recovery_that_has_not_had_its_time_is_undecided() {
+    let lines = "raft nodes=3; at 1s crash n1; expect recovered; until 2s";
+    expect("check -", &scenario(lines, ""), UNDECIDED, "faults are still active");
+}
+
+#[test]
+fn a_search_passes_only_if_it_has_left_nothing_out() {
+    let text = case("explore-gives-up.scenario");
+    expect("explore - --states 2000", &text, UNDECIDED, "has reached `--states`");
+    expect("explore - --states 2000 --depth 3", &text, HOLDS, "no violation within 3 steps");
+    let with_load = scenario("raft nodes=3 clients=1; at 0s load 5/s", "");
+    expect("explore - --depth 3", &with_load, UNDECIDED, "none of the requests of `load`");
+}
