@@ -30,13 +30,15 @@ pub const UNSEEN: &str = "not polled";
 pub const COUNTED_CALLS: u64 = 100;
 
 const NO_ANSWER: Doubt = Doubt::Unproven("no request has been answered");
+const NO_READ: Doubt = Doubt::Untested("no read has been answered");
+const NO_UPDATE: Doubt = Doubt::Untested("no update has succeeded");
 const NEVER_SETTLED: Doubt =
     Doubt::Untested("no read came after an update had had the time `settle` without faults");
 const ONLY_LATE: Doubt = Doubt::Unproven(
     "a read misses an old update, which the lossy or slow network may only have delayed",
 );
 const FEW_CALLS: Doubt =
-    Doubt::Untested("messages are counted after 100 operations without faults");
+    Doubt::Unmeasured("messages are counted after 100 operations without faults");
 
 /// What the clients have seen.
 #[derive(Clone)]
@@ -122,6 +124,16 @@ impl<W: Workload> Monitor<W> {
             Some((Property::Available, format!("{whom} {what}, {duty}")))
         };
 
+        let needs_answer =
+            [(true, NO_ANSWER), (W::reads(op), NO_READ), (W::updates(op), NO_UPDATE)];
+        for (_, doubt) in needs_answer.into_iter().filter(|(applies, _)| *applies) {
+            let doubts = verdicts.doubts(Property::RightAnswers);
+            if matches!(phase, Phase::Answered(_)) {
+                doubts.dispel(doubt)
+            } else {
+                doubts.raise(doubt)
+            }
+        }
         if !matches!(phase, Phase::Sent) {
             self.count(situation, verdicts);
         }
@@ -130,7 +142,6 @@ impl<W: Workload> Monitor<W> {
             Phase::Sent => {
                 self.is_like_maelstrom = Param::LIKE_MAELSTROM.get(params);
                 self.messages.get_or_insert_with(|| [truth.server_messages(); 2]);
-                verdicts.doubts(Property::RightAnswers).raise(NO_ANSWER);
                 return checker.begin(&call);
             }
             Phase::Abandoned => return,
@@ -152,10 +163,9 @@ impl<W: Workload> Monitor<W> {
             }
             Phase::Answered(out) => {
                 self.latencies.push(now - called_at);
-                verdicts.doubts(Property::RightAnswers).dispel(NO_ANSWER);
-                if W::HAS_UPDATES_TO_LOSE && W::is_like_probe(params, op) {
+                if W::HAS_UPDATES_TO_LOSE && W::reads(op) {
                     situation.weigh_read(checker, (&call, out), self.first_update, verdicts);
-                } else {
+                } else if W::updates(op) {
                     self.first_update.get_or_insert(now);
                 }
                 (checker.answer(&call, out), None)

@@ -120,7 +120,7 @@ impl Invariants {
         let is_border = |it: char| !it.is_alphanumeric() && it != '_' && it != '$';
         let mut words =
             sources.chain([at.scripts.observer.code()]).flat_map(|it| it.split(is_border));
-        !name.starts_with(char::is_numeric) && words.any(|word| word == name)
+        words.any(|word| word == name)
     }
 
     fn follow(&mut self, at: Occasion<'_>, state: &State) -> Result<(), End> {

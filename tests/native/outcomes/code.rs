@@ -72,6 +72,15 @@ fn code_that_has_answered_nothing_is_undecided() {
 }
 
 #[test]
+fn code_that_aborts_every_write_is_undecided() {
+    let code = "node.on('txn', (req) => {
+          if (req.body.txn.some(([kind]) => kind === 'w')) throw { code: 30, text: 'conflict' };
+          node.reply(req, { type: 'txn_ok', txn: req.body.txn });
+        });";
+    expect(FUZZ, &scenario("own_rw_register", code), UNDECIDED, "no update has succeeded");
+}
+
+#[test]
 fn a_lossy_network_does_not_let_a_lost_update_pass() {
     let code = "const seen = [];
         node.on('broadcast', (req) => { seen.push(req.body.message); node.reply(req, { type: 'broadcast_ok' }); });
@@ -104,7 +113,7 @@ fn an_invariant_that_checks_nothing_is_undecided() {
     }
     let with = |check| {
         let code = format!(
-            "node.show({{ state: {{ term: 1 }}, log: [{{ index: 1 }}], votes: {{}} }});
+            "node.show({{ state: {{ term: 1 }}, log: [{{ index: 1 }}], votes: {{}}, seen: new Set() }});
              node.invariant('x', (nodes) => {check});\n{ECHO}"
         );
         scenario("own_echo; at 1s c1 echo a", &code)
@@ -112,6 +121,13 @@ fn an_invariant_that_checks_nothing_is_undecided() {
     for (check, code, words) in [
         ("nodes.every((it) => it.state.trem !== 2)", UNDECIDED, "reads `.trem`"),
         ("nodes.every(({ log }) => log[0].idx !== 2)", UNDECIDED, "reads `.idx`"),
+        ("nodes.every((it) => !(it.seen.length > 2))", UNDECIDED, "reads `.length`"),
+        ("nodes.every((it) => !(it.log.size > 2))", UNDECIDED, "reads `.size`"),
+        (
+            "nodes.every((it) => it.seen instanceof Set && it instanceof Object && !it.log[7])",
+            HOLDS,
+            "passed",
+        ),
         ("nodes.every(({ term }) => term !== 2)", UNDECIDED, "reads `term`"),
         (
             "{ for (const it of nodes) if (it.state.term > 1) console.assert(false); }",

@@ -1,11 +1,12 @@
 //! Logs: all clients agree on the offset of each message, and polls go through them without a gap.
 //!
 //! The rules are those of `jepsen.tests.kafka`. Offsets may be sparse, so a gap is wrong only once a
-//! message is known to be in it. A poll may end anywhere, and the committed offsets are not judged.
+//! message is known to be in it. A poll may end anywhere.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use super::commits::Commits;
 use super::shared_map::SharedMap;
 use super::{Anomaly, Call, Checker};
 use interleave_model::spec::workloads::{KafkaOp, KafkaOut, Offsets, Polled};
@@ -16,6 +17,8 @@ pub struct KafkaChecker {
     logs: SharedMap<Rc<str>, Rc<Log>>,
     /// The number of nodes. A message is lost when none of them delivers it.
     servers: usize,
+    commits: Commits,
+    judges_commits: bool,
 }
 
 /// What clients know about one key.
@@ -61,6 +64,7 @@ impl Checker for KafkaChecker {
                 self.log(key).messages.entry(*message).or_default().attempts += 1;
             }
             KafkaOp::Commit(offsets) => {
+                self.commits.begin(offsets);
                 for (key, offset) in offsets.iter() {
                     let log = self.log(key);
                     log.committed = log.committed.max(*offset);
@@ -71,6 +75,9 @@ impl Checker for KafkaChecker {
     }
 
     fn refuse(&mut self, call: &Call<'_, KafkaOp>) -> Result<(), Anomaly> {
+        if let KafkaOp::Commit(offsets) = call.op {
+            self.commits.refuse(offsets);
+        }
         let Call { client, server, op: KafkaOp::Send(key, message), .. } = call else {
             return Ok(());
         };
@@ -89,8 +96,15 @@ impl Checker for KafkaChecker {
                 self.log(key).send(call, [*offset, *message]).map_err(Anomaly::Wrong)
             }
             (KafkaOp::Poll(offsets), KafkaOut::Polled(polled)) => self.poll(call, offsets, polled),
-            (KafkaOp::Commit(_), KafkaOut::Committed) | (KafkaOp::List(_), KafkaOut::Listed(_)) => {
+            (KafkaOp::Commit(offsets), KafkaOut::Committed) => {
+                self.commits.acknowledge(call, offsets);
                 Ok(())
+            }
+            (KafkaOp::List(keys), KafkaOut::Listed(listed)) => {
+                keys.iter().filter(|_| self.judges_commits).try_for_each(|key| {
+                    let offset = listed.iter().find(|it| it.0 == *key).and_then(|it| it.1);
+                    self.commits.check(call, key, offset)
+                })
             }
             _ => Err(Anomaly::Misfit),
         }
@@ -108,7 +122,13 @@ impl Checker for KafkaChecker {
 
 impl KafkaChecker {
     pub fn new(servers: usize) -> KafkaChecker {
-        KafkaChecker { logs: SharedMap::default(), servers }
+        let (logs, commits) = Default::default();
+        KafkaChecker { logs, servers, commits, judges_commits: false }
+    }
+
+    /// Also checks the committed offsets, which Maelstrom does not.
+    pub fn judging_commits(servers: usize) -> KafkaChecker {
+        KafkaChecker { judges_commits: true, ..KafkaChecker::new(servers) }
     }
 
     /// The first acknowledgement of a message that nobody has polled: its time, and a sentence.

@@ -3,6 +3,7 @@
 //! They see only the clients' calls, as these begin and end. So a violation belongs to the answer that
 //! proves it, and nothing inside a node can deceive them.
 
+mod commits;
 mod counter;
 mod echo;
 mod kafka;

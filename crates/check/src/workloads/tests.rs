@@ -233,6 +233,24 @@ fn kafka() {
     check::<Kafka>(KafkaChecker::new(2), out, table);
 }
 
+#[test]
+fn committed_offsets() {
+    let out = |it: &str| match it {
+        "ok" => KafkaOut::Committed,
+        offset => KafkaOut::Listed([("a".into(), offset.parse().ok())].into()),
+    };
+    let table = "
+        c1 list a -> none; c1 list a -> 0; c1 list a -> -1 => right
+        c1 commit a:3 -> ok; c2 list a -> none; settle; c2 list a -> 3 => right
+        c1 commit a:5 -> ok; c2 commit a:3 -> ok; settle; c2 list a -> 3; c1 list a -> 5 => right
+        c1 commit a:3; c2 commit a:5 -> ok; settle; c2 list a -> 3 => right
+        c1 commit b:3 -> ok; settle; c1 list a -> none => right
+        c1 commit a:3 -> refused; c2 list a -> 3 => n2 lists 3 as the committed offset of key a, which no client has committed
+        c1 commit a:3 -> ok; settle; c2 list a -> none => lost: n2 lists no committed offset of key a, long after 3 was committed
+        c1 commit a:3 -> ok; c1 commit a:5 -> ok; settle; c2 list a -> 3 => lost: n2 lists 3 as the committed offset of key a, long after 5 was committed";
+    check::<Kafka>(KafkaChecker::judging_commits(2), out, table);
+}
+
 /// Reads an answer such as `w:1:7,r:2=8+9`.
 fn performed(steps: &str) -> Performed {
     let step = |text: &str| {

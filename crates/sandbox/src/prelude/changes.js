@@ -130,26 +130,26 @@ export function apply(patch, mirrors) {
 /**
  * Returns a new copy of the value behind a mirror.
  * @param {Mirror} mirror
- * @param {object} prototype That of the plain objects in the copy.
+ * @param {Record<string, object>} prototypes Those of the objects, arrays, sets and maps in the copy.
  * @returns {any}
  */
-export function build(mirror, prototype) {
+export function build(mirror, prototypes) {
   if (typeof mirror !== 'object' || mirror === null) return mirror;
   const { kind, keys } = mirror;
-  const items = mirror.isNested ? mirror.items.map((item) => build(item, prototype)) : mirror.items;
+  const items = mirror.isNested ? mirror.items.map((item) => build(item, prototypes)) : mirror.items;
   switch (kind) {
     case 'object': {
       /** @type {Record<string, unknown>} */
       const object = {};
       for (let place = 0; place < keys.length; place++) object[keys[place]] = items[place];
-      return Object.setPrototypeOf(object, prototype);
+      return Object.setPrototypeOf(object, prototypes.object);
     }
     case 'array':
-      return mirror.isNested ? items : items.slice();
+      return Object.setPrototypeOf(mirror.isNested ? items : items.slice(), prototypes.array);
     case 'set':
-      return new Set(items);
+      return Object.setPrototypeOf(new Set(items), prototypes.set);
     case 'map':
-      return new Map(keys.map((key, place) => [build(key, prototype), items[place]]));
+      return Object.setPrototypeOf(new Map(keys.map((key, place) => [build(key, prototypes), items[place]])), prototypes.map);
     case 'date':
       return new Date(items[0]);
     case 'number':

@@ -16,11 +16,17 @@ class Fields {
   /** @param {'node' | 'within'} level */
   constructor(level) {
     this.level = level;
-    /** An object with this prototype reports the fields that it is asked for in vain. */
-    this.prototype = new Proxy(Object.prototype, {
-      get: (plain, key, object) => {
-        if (typeof key === 'string' && !(key in plain)) this.miss(key);
-        return Reflect.get(plain, key, object);
+  }
+
+  /**
+   * Returns a prototype whose objects are like those of another one, but report the fields that they lack.
+   * @param {object} usual
+   */
+  watching(usual) {
+    return new Proxy(Object.create(usual), {
+      get: (_, key, object) => {
+        if (typeof key === 'string' && !(key in usual) && !/^[\d-]/.test(key)) this.miss(key);
+        return Reflect.get(usual, key, object);
       },
     });
   }
@@ -40,8 +46,17 @@ class Fields {
   }
 }
 
-export const ofNodes = new Fields('node');
-export const within = new Fields('within');
+const ofNodes = new Fields('node');
+const within = new Fields('within');
+
+/** The prototypes of the copies that invariants get: of a node, and of each kind of value. */
+export const prototypes = {
+  node: ofNodes.watching(Object.prototype),
+  object: within.watching(Object.prototype),
+  array: within.watching(Array.prototype),
+  set: within.watching(Set.prototype),
+  map: within.watching(Map.prototype),
+};
 
 /**
  * Notes the fields that a change of a node's values brings.

@@ -2,7 +2,7 @@
 
 import { apply, build } from './changes.js';
 import { describe, placeOf, stop } from './errors.js';
-import { noteFields, ofNodes, within } from './evidence.js';
+import { noteFields, prototypes } from './evidence.js';
 import { emit } from './host.js';
 import { inspect, words } from './inspect.js';
 import { titleOf } from './invariants.js';
@@ -57,9 +57,9 @@ function checkAll() {
     for (const id of self.ids) {
       const mirror = mirrors.get(id)?.[0];
       if (!mirror) continue;
-      const values = build(mirror, within.prototype);
+      const values = build(mirror, prototypes);
       Object.setPrototypeOf(values, null).id = id;
-      nodes.push(Object.setPrototypeOf(values, ofNodes.prototype));
+      nodes.push(Object.setPrototypeOf(values, prototypes.node));
     }
     const hasNodes = nodes.length > 0;
     try {

@@ -17,9 +17,11 @@ pub enum Doubt {
     UnshownWithin(Rc<str>),
     /// The invariant with this name has neither returned a boolean nor asserted anything.
     Silent(Rc<str>),
-    /// The run has had no occasion to test the property. Many runs have none, so this matters only
-    /// to a scenario that expects the property.
+    /// There was no occasion to test the property. Many scenarios give none, so this matters only to
+    /// one that expects the property, and to a test that makes its own requests.
     Untested(&'static str),
+    /// The same, but it matters only to a scenario that expects the property.
+    Unmeasured(&'static str),
 }
 
 /// The doubts about a property, in one run or in several. Evidence dispels a doubt for good, whether
@@ -53,7 +55,7 @@ impl Doubts {
 
     /// Those of them that leave every check undecided, whatever it expects.
     pub fn serious(&self) -> impl Iterator<Item = &Doubt> {
-        self.remaining().filter(|doubt| !matches!(doubt, Doubt::Untested(_)))
+        self.remaining().filter(|doubt| !matches!(doubt, Doubt::Untested(_) | Doubt::Unmeasured(_)))
     }
 
     fn iter(&self) -> impl Iterator<Item = (&Doubt, &bool)> {
@@ -71,7 +73,10 @@ impl Doubts {
 impl fmt::Display for Doubt {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Doubt::Lasting(why) | Doubt::Unproven(why) | Doubt::Untested(why) => f.write_str(why),
+            Doubt::Lasting(why)
+            | Doubt::Unproven(why)
+            | Doubt::Untested(why)
+            | Doubt::Unmeasured(why) => f.write_str(why),
             Doubt::Unshown(field) => {
                 write!(f, "an invariant reads `{field}`, which no node has shown")
             }

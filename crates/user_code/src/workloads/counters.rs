@@ -67,6 +67,14 @@ impl<const IS_SIGNED: bool> Workload for Sum<IS_SIGNED> {
         }
     }
 
+    fn reads(op: &GrowOp) -> bool {
+        *op == GrowOp::Read
+    }
+
+    fn updates(op: &GrowOp) -> bool {
+        *op != GrowOp::Read
+    }
+
     fn probe(_: &Params, _: u64) -> GrowOp {
         GrowOp::Read
     }

@@ -8,7 +8,7 @@ use serde_json::{Value as Json, json};
 use super::key_pool::KeyPool;
 use super::{SHARED, Workload, list, short};
 use crate::body::Body;
-use crate::tables::{INFO, params_with, properties};
+use crate::tables::{INFO, Param, params_with, properties};
 use interleave_check::workloads::KafkaChecker;
 use interleave_model::spec::workloads::{Kafka, KafkaOp, KafkaOut, Offsets};
 use interleave_sim::info::{Info, Params};
@@ -44,7 +44,19 @@ impl Workload for Kafka {
     type Checker = KafkaChecker;
 
     fn checker(params: &Params) -> KafkaChecker {
-        KafkaChecker::new(Self::terms(params).peers as usize)
+        let servers = Self::terms(params).peers as usize;
+        match Param::STRICT.get(params) && !Param::LIKE_MAELSTROM.get(params) {
+            true => KafkaChecker::judging_commits(servers),
+            false => KafkaChecker::new(servers),
+        }
+    }
+
+    fn reads(op: &KafkaOp) -> bool {
+        matches!(op, KafkaOp::Poll(_))
+    }
+
+    fn updates(op: &KafkaOp) -> bool {
+        matches!(op, KafkaOp::Send(..))
     }
 
     fn request(op: &KafkaOp) -> Option<Json> {

@@ -151,6 +151,14 @@ impl Workload for KeyValue {
         Terms { ready_at: terms.settle, ..terms }
     }
 
+    fn reads(op: &KeyValueOp) -> bool {
+        matches!(op, KeyValueOp::Get(_))
+    }
+
+    fn updates(op: &KeyValueOp) -> bool {
+        matches!(op, KeyValueOp::Put(..))
+    }
+
     fn probe(params: &Params, _: u64) -> KeyValueOp {
         KeyValueOp::Get(key(params, 0))
     }

@@ -51,6 +51,16 @@ pub trait Workload: Service {
         if Self::UNJUDGED.is_empty() { Consistency::Linearizable } else { Consistency::Eventual }
     }
 
+    /// Returns true for an operation whose answer shows the state.
+    fn reads(_op: &Self::Op) -> bool {
+        false
+    }
+
+    /// Returns true for an operation that changes the state whenever it succeeds.
+    fn updates(_op: &Self::Op) -> bool {
+        false
+    }
+
     /// The body of a request, if Maelstrom has that operation.
     fn request(op: &Self::Op) -> Option<Json>;
 

@@ -78,6 +78,14 @@ impl Workload for Broadcast {
         if rng.below(2) == 0 { GrowOp::Read } else { GrowOp::Add(number as i64) }
     }
 
+    fn reads(op: &GrowOp) -> bool {
+        *op == GrowOp::Read
+    }
+
+    fn updates(op: &GrowOp) -> bool {
+        *op != GrowOp::Read
+    }
+
     fn probe(_: &Params, _: u64) -> GrowOp {
         GrowOp::Read
     }
@@ -125,6 +133,14 @@ impl Workload for GrowSet {
 
     fn operation(params: &Params, number: u64, rng: &mut Rng) -> GrowOp {
         Broadcast::operation(params, number, rng)
+    }
+
+    fn reads(op: &GrowOp) -> bool {
+        *op == GrowOp::Read
+    }
+
+    fn updates(op: &GrowOp) -> bool {
+        *op != GrowOp::Read
     }
 
     fn probe(_: &Params, _: u64) -> GrowOp {

@@ -106,6 +106,14 @@ impl<const HAS_LISTS: bool> Workload for Table<HAS_LISTS> {
         random_steps(params, number, rng)
     }
 
+    fn reads(op: &Rc<[Step]>) -> bool {
+        op.iter().any(|step| step.written.is_none())
+    }
+
+    fn updates(op: &Rc<[Step]>) -> bool {
+        op.iter().any(|step| step.written.is_some())
+    }
+
     fn probe(params: &Params, calls: u64) -> Rc<[Step]> {
         let most = LENGTH_MAX.get(params);
         let keys = KeyPool::new(params).recent_keys(writes_among(calls, most), most as usize);

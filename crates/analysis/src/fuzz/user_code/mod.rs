@@ -73,10 +73,11 @@ pub enum Rigour {
 
 impl Rigour {
     fn minds(self, doubt: &Doubt) -> bool {
-        match self {
-            Rigour::Full => true,
-            Rigour::Task => !matches!(doubt, Doubt::Silent(_)),
-            Rigour::Lenient => false,
+        match (self, doubt) {
+            (Rigour::Lenient, _) | (Rigour::Task, Doubt::Silent(_)) | (_, Doubt::Unmeasured(_)) => {
+                false
+            }
+            (Rigour::Full | Rigour::Task, _) => true,
         }
     }
 }
@@ -207,7 +208,7 @@ pub async fn run_watched(
         so_far = Progress { survived: so_far.survived + 1, runs: 0, ..so_far };
         progress.set(so_far);
     }
-    let doubt = doubts.serious().find(|doubt| plan.rigour.minds(doubt)).cloned();
+    let doubt = doubts.remaining().find(|doubt| plan.rigour.minds(doubt)).cloned();
     Ok(Outcome { cost, failure: None, doubt })
 }
 
