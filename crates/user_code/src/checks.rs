@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use super::body::{definite, shortened};
 use super::invariants::{Invariants, Occasion, in_code};
 use super::node::{Report, State};
+use super::situation::Situation;
 use super::tables::{Param, Property, SENTENCE_MAX};
 use super::workloads::Workload;
 use interleave_check::workloads::{Anomaly, Call, Checker};
@@ -124,16 +125,8 @@ impl<W: Workload> Monitor<W> {
             Some((Property::Available, format!("{whom} {what}, {duty}")))
         };
 
-        let needs_answer =
-            [(true, NO_ANSWER), (W::reads(op), NO_READ), (W::updates(op), NO_UPDATE)];
-        for (_, doubt) in needs_answer.into_iter().filter(|(applies, _)| *applies) {
-            let doubts = verdicts.doubts(Property::RightAnswers);
-            if matches!(phase, Phase::Answered(_)) {
-                doubts.dispel(doubt)
-            } else {
-                doubts.raise(doubt)
-            }
-        }
+        let out = if let Phase::Answered(out) = phase { Some(out) } else { None };
+        self.weigh_call(situation, &call, out, verdicts);
         if !matches!(phase, Phase::Sent) {
             self.count(situation, verdicts);
         }
@@ -163,11 +156,6 @@ impl<W: Workload> Monitor<W> {
             }
             Phase::Answered(out) => {
                 self.latencies.push(now - called_at);
-                if W::HAS_UPDATES_TO_LOSE && W::reads(op) {
-                    situation.weigh_read(checker, (&call, out), self.first_update, verdicts);
-                } else if W::updates(op) {
-                    self.first_update.get_or_insert(now);
-                }
                 (checker.answer(&call, out), None)
             }
         };
@@ -185,6 +173,39 @@ impl<W: Workload> Monitor<W> {
         });
         for (property, why) in anomaly.into_iter().chain(silence) {
             verdicts.report(property, &[server], || shortened(&why, SENTENCE_MAX));
+        }
+    }
+
+    /// Raises and dispels the doubts that a call bears on. `out` is its answer, if it has one.
+    fn weigh_call(
+        &mut self,
+        situation: Situation<'_>,
+        call: &Call<'_, W::Op>,
+        out: Option<&W::Out>,
+        verdicts: &mut Verdicts,
+    ) {
+        let (reads, updates) = (W::reads(call.op), W::updates(call.op));
+        let kinds = [Some(NO_ANSWER), reads.then_some(NO_READ), updates.then_some(NO_UPDATE)];
+        let (kinds, doubts) =
+            (kinds.into_iter().flatten(), verdicts.doubts(Property::RightAnswers));
+        let Some(out) = out else { return kinds.for_each(|doubt| doubts.raise(doubt)) };
+        kinds.for_each(|doubt| doubts.dispel(doubt));
+        if updates {
+            self.first_update.get_or_insert(call.now);
+        }
+        if !reads || !W::HAS_UPDATES_TO_LOSE {
+            return;
+        }
+
+        let doubts = verdicts.doubts(Property::NothingLost);
+        if self.first_update.is_some_and(|at| Some(at) <= call.settled) {
+            doubts.dispel(NEVER_SETTLED);
+            doubts.dispel(ONLY_LATE);
+        } else if let settled @ Some(_) = situation.settled_but_for_network()
+            && let Some(mut checker) = self.checker.clone()
+            && checker.answer(&Call { settled, ..*call }, out).is_err()
+        {
+            doubts.raise(ONLY_LATE);
         }
     }
 
@@ -226,119 +247,6 @@ impl<W: Workload> Monitor<W> {
         ];
         let rows = rows.into_iter().filter_map(|(name, value)| Some((name.to_string(), value?)));
         Panel::Table { title: COST, rows: rows.collect(), durable: true }
-    }
-}
-
-/// The faults around a call.
-#[derive(Clone, Copy)]
-struct Situation<'a> {
-    terms: Terms,
-    is_strict: bool,
-    truth: Truth<'a>,
-    client: NodeId,
-    server: NodeId,
-    called_at: Time,
-}
-
-impl Situation<'_> {
-    /// See [`Call::settled`].
-    fn settled(self) -> Option<Time> {
-        let settled = self.called_at.checked_sub(self.terms.settle);
-        settled.filter(|_| self.was_quiet_for(self.terms.settle) && self.is_whole())
-    }
-
-    /// Records what a read shows about `nothing_lost`. On a network that never stops losing messages,
-    /// no update has to arrive in time, so a read that misses one leaves the property undecided.
-    fn weigh_read<C: Checker>(
-        self,
-        checker: &C,
-        (call, out): (&Call<'_, C::Op>, &C::Out),
-        first_update: Option<Time>,
-        verdicts: &mut Verdicts,
-    ) {
-        let doubts = verdicts.doubts(Property::NothingLost);
-        if let Some(settled) = call.settled {
-            if first_update.is_some_and(|at| at <= settled) {
-                doubts.dispel(NEVER_SETTLED);
-            }
-            doubts.dispel(ONLY_LATE);
-        } else if self.was_quiet_for(self.terms.settle)
-            && self.all_pairs(|a, b| self.truth.is_open(a, b))
-        {
-            let settled = self.called_at.checked_sub(self.terms.settle);
-            if checker.clone().answer(&Call { settled, ..*call }, out).is_err() {
-                doubts.raise(ONLY_LATE);
-            }
-        }
-    }
-
-    /// Says why the server has to answer, if it has.
-    fn duty(self) -> Option<&'static str> {
-        let Terms { available, settle, ready_at, .. } = self.terms;
-        let is_ready = self.called_at >= ready_at;
-        let has_settled = self.was_quiet_for(settle) && is_ready;
-        match available {
-            Available::None => None,
-            _ if !self.can_talk(self.client, self.server) => None,
-            _ if ![self.client, self.server].iter().all(|it| self.was_left_alone(*it, 0)) => None,
-            _ if has_settled && self.is_whole() => Some(match self.truth.quiet_since() {
-                Some(_) => "long after the last fault",
-                None => "although nothing has failed",
-            }),
-            Available::Total => Some("although every running node has to answer"),
-            Available::Majority if is_ready && self.has_majority() => {
-                Some("although it reaches a majority")
-            }
-            _ => None,
-        }
-    }
-
-    /// Returns true if no action has changed the cluster since that long before the call.
-    fn was_quiet_for(self, length: Time) -> bool {
-        self.truth.quiet_since().is_none_or(|since| since.saturating_add(length) <= self.called_at)
-    }
-
-    /// The same for the actions on one node. With `strict=off`, an action on any node counts.
-    fn was_left_alone(self, node: NodeId, length: Time) -> bool {
-        // An action at the time of the call may have come after it.
-        let is_over = |until: Time| until.saturating_add(length) < self.called_at;
-        match self.is_strict {
-            true => self.truth.disturbed_until(node).is_none_or(is_over),
-            false => self.was_quiet_for(length),
-        }
-    }
-
-    fn can_talk(self, one: NodeId, other: NodeId) -> bool {
-        self.truth.can_talk(one, other, self.terms.settle / 2)
-    }
-
-    fn is_whole(self) -> bool {
-        self.all_pairs(|one, other| one > other || self.can_talk(one, other))
-    }
-
-    fn all_pairs(self, test: impl Fn(NodeId, NodeId) -> bool) -> bool {
-        let servers = || self.truth.names().servers();
-        servers().all(|one| servers().all(|other| one == other || test(one, other)))
-    }
-
-    /// Returns true if the server is in a majority that has had its time to settle, and that no other
-    /// node disturbs.
-    fn has_majority(self) -> bool {
-        let settle = self.terms.settle;
-        if self.truth.unchanged_since().is_some_and(|it| it.saturating_add(settle) > self.called_at)
-        {
-            return false;
-        }
-        let (inside, outside): (Vec<NodeId>, Vec<NodeId>) =
-            self.truth.names().servers().partition(|it| self.can_talk(self.server, *it));
-        let is_sound = |one: &NodeId| {
-            self.was_left_alone(*one, settle)
-                && inside.iter().all(|other| self.can_talk(*one, *other))
-                && outside
-                    .iter()
-                    .all(|it| it.0 < self.terms.peers && !self.truth.is_open(*it, *one))
-        };
-        2 * outside.len() < self.terms.peers as usize && inside.iter().all(is_sound)
     }
 }
 

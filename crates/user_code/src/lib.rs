@@ -39,6 +39,7 @@ mod lapses;
 mod node;
 #[cfg(not(target_arch = "wasm32"))]
 mod readings;
+mod situation;
 mod stores;
 mod tables;
 mod topology;
