@@ -221,6 +221,7 @@ impl Scenario {
             let mut warnings = lane.warnings_on(lane.setup.network);
             let (entry, place) = (lane.entry, usize::from(!std::ptr::eq(lane, self)));
             warnings.extend(entry.composer.into_iter().flat_map(|it| (it.warnings)(&lane.setup)));
+            warnings.extend(entry.kind.given.blame(&lane.setup).map(|blame| blame + "."));
             warnings.extend(parse::unknown_types(&lane.setup));
             warnings.extend(lane.unused_keys());
             for setting in idle::settings(lane) {
@@ -355,12 +356,12 @@ impl FullScenario {
     /// Describes the settings that cannot work or have no effect, one sentence each, and what limits
     /// its load. A setting without effect is named with its line.
     pub fn warnings(&self) -> Vec<String> {
-        self.warnings_in(&self.document)
+        [self.replaced.clone(), self.warnings_in(&self.document)].concat()
     }
 
     /// Like [`FullScenario::warnings`], without those that depend on the load.
     #[doc(hidden)]
     pub fn setting_warnings(&self) -> Vec<String> {
-        self.setting_warnings_in(&self.document)
+        [self.replaced.clone(), self.setting_warnings_in(&self.document)].concat()
     }
 }

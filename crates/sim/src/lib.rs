@@ -44,6 +44,7 @@ mod machine;
 pub use description::curve::Curve;
 pub use description::demand::Demand;
 pub use description::exceptions::Exceptions;
+pub use description::given_states::GivenStates;
 #[doc(hidden)]
 pub use description::idle_action::IdleAction;
 pub use description::need::Need;

@@ -43,6 +43,8 @@ pub struct FullScenario {
     /// The words of each `ask` line; `None` unless the scenario is an exercise.
     #[doc(hidden)]
     pub asked: Option<Vec<Vec<String>>>,
+    /// A warning for each line that replaces a setting of an earlier one.
+    pub(crate) replaced: Vec<String>,
 }
 
 impl FullScenario {
@@ -56,8 +58,15 @@ impl FullScenario {
     #[doc(hidden)]
     pub fn into_released(self) -> Result<Scenario, Unsupported> {
         // Without `..`: a field that changes the run must give an error here whenever it is used.
-        let FullScenario { scenario, document: _, library: _, link_revision: _, cues: _, asked: _ } =
-            self;
+        let FullScenario {
+            scenario,
+            document: _,
+            library: _,
+            link_revision: _,
+            cues: _,
+            asked: _,
+            replaced: _,
+        } = self;
         Ok(scenario)
     }
 

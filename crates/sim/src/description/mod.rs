@@ -7,6 +7,7 @@ pub mod full_verdict;
 pub mod demand;
 pub mod doubt;
 pub(super) mod exceptions;
+pub(super) mod given_states;
 pub(super) mod idle_action;
 pub mod info;
 pub mod keys;

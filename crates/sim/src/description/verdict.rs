@@ -34,7 +34,7 @@ pub struct Verdicts {
     step: u64,
     at: Time,
     fresh: bool,
-    /// The first fault that the properties do not tolerate, in words.
+    /// The first fault or given state that the properties do not tolerate, in words.
     excuse: Option<String>,
 }
 
@@ -197,7 +197,7 @@ impl Verdicts {
             .any(|(property, finding)| property.kind == PropertyKind::Always && finding.is_some())
     }
 
-    /// Lets later violations name a fault that no property tolerates.
+    /// Lets later violations name a fault or a given state that no property tolerates.
     pub(crate) fn excuse(&mut self, fault: String) {
         self.excuse.get_or_insert(fault);
     }

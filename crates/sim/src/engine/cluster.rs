@@ -72,6 +72,9 @@ impl Cluster {
         (world.seed, world.expects_load) = (setup.seed, setup.has_load());
         world.groups = setup.groups().map(|(name, node)| (name.to_string(), node)).collect();
         engine.waive(&mut world.verdicts);
+        if let Some(blame) = kind.given.blame(setup) {
+            world.verdicts.excuse(blame);
+        }
         if engine.entrance().is_some() {
             world.traffic();
         }

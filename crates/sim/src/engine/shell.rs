@@ -20,6 +20,7 @@ use crate::contract::protocol::{
 };
 use crate::contract::rules::RuleGroup;
 use crate::description::command::{Command, FreshCommand, TextField, Verb};
+use crate::description::given_states::GivenStates;
 use crate::description::info::{Info, Params};
 use crate::description::load::Arrival;
 use crate::description::outlook::Outlook;
@@ -253,12 +254,15 @@ pub struct Kind {
     pub info: &'static Info,
     /// Creates an engine with nodes that have not started yet.
     pub make: fn(&Setup) -> Box<dyn Engine>,
+    /// Judges the given states of a run.
+    #[doc(hidden)]
+    pub given: GivenStates,
 }
 
 impl Kind {
     /// The kind of protocol `P`.
     pub const fn of<P: Protocol>() -> Kind {
-        Kind { info: P::INFO, make: Shell::<P>::make }
+        Kind { info: P::INFO, make: Shell::<P>::make, given: P::GIVEN }
     }
 }
 

@@ -90,6 +90,7 @@ use interleave_model::spec::Nothing;
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Board, Card, Field, Icon, MessageView, NodeView, Tone};
 use interleave_sim::Exceptions;
+use interleave_sim::GivenStates;
 use interleave_sim::action::Action;
 use interleave_sim::doubt::Doubt;
 use interleave_sim::info::{Info, Params};
@@ -166,6 +167,8 @@ impl Protocol for Design {
     const INFO: &'static Info = info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const TOPICS: &'static [&'static str] = cards::TOPICS;
+    /// The reader of designs refuses a part that is declared twice.
+    const GIVEN: GivenStates = GivenStates::INDEPENDENT.replaced(|_, _| None);
     const IS_COMPOSED: bool = true;
     const ENTRANCE: Option<NodeId> = Some(USERS);
     const RATES: &'static [u32] =

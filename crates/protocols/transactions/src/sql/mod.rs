@@ -34,6 +34,7 @@ use std::rc::Rc;
 use interleave_model::spec::Nothing;
 use interleave_model::types::{NodeId, NodeNames};
 use interleave_model::view::{Card, MessageView, NodeView};
+use interleave_sim::GivenStates;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::protocol::{Cx, Dashboard, Protocol, Question, Servers};
@@ -83,6 +84,8 @@ impl Protocol for Sql {
     const KNOBS: &'static [Knob] = info::KNOBS;
     const QUESTIONS: &'static [Question<Self>] = questions::QUESTIONS;
     const STATEMENTS: Option<statement::Check> = Some(lines::check);
+    /// Statements add up.
+    const GIVEN: GivenStates = GivenStates::INDEPENDENT.replaced(|_, _| None);
     const TOPICS: &'static [&'static str] = &["versions", "locks", "waits"];
     const DASHBOARD: Dashboard<Self> =
         Dashboard::<Self>::new(&[]).consoles(|state| state.db.consoles());

@@ -57,6 +57,7 @@ use crate::description::action::Action;
 use crate::description::command::{self, Command, FreshCommand, TextField, Verb};
 use crate::description::demand::Demand;
 use crate::description::exceptions::Exceptions;
+use crate::description::given_states::GivenStates;
 use crate::description::info::{Faults, Info, Knob, Params, StagePart};
 use crate::description::load::{Arrival, USUAL_SIZE};
 use crate::description::need::Need;
@@ -134,6 +135,10 @@ pub trait Protocol: Clone + 'static {
     #[doc(hidden)]
     const STATEMENTS: Option<statement::Check> = None;
 
+    /// Which given states it can reach, and which `given` lines replace each other.
+    #[doc(hidden)]
+    const GIVEN: GivenStates = GivenStates::INDEPENDENT;
+
     /// Creates the protocol. The parameters are complete and within their bounds.
     fn new(params: &Params) -> Self;
 
@@ -149,7 +154,7 @@ pub trait Protocol: Clone + 'static {
     /// what was expected.
     ///
     /// [`Protocol::of_setup`] sees all such lines, so this can refuse a line that contradicts
-    /// another.
+    /// another, and [`Protocol::init`] can fill in what the lines imply.
     fn given(&self, state: &mut Self::State, words: &[&str]) -> Result<(), String> {
         let _ = (state, words);
         Err("this protocol takes no given states".to_string())

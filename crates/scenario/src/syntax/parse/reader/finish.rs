@@ -1,6 +1,7 @@
 //! Builds the scenario after the last line, and checks what depends on several lines.
 
 use super::Reader;
+use super::replaced::Replacement;
 use crate::Scenario;
 use crate::limits::{AFTER_LAST, DEFAULT_UNTIL, MAX_DIAGNOSTICS, MAX_TIME};
 use crate::syntax::console;
@@ -25,6 +26,7 @@ impl Reader {
     ) -> Option<Scenario> {
         self.script.sort_short_by_key(|(_, scheduled)| scheduled.moment);
         self.says.sort_short_by_key(|(_, say)| say.at);
+        self.replaced = self.replacements(entry, lines);
         let until = self.end();
         self.check_times(until);
         params.flaws = std::mem::take(&mut self.flaws);
@@ -109,7 +111,12 @@ impl Reader {
             Ok(session) => session,
             Err(error) => {
                 let line = self.given.get(error.place).map_or(1, |(line, _, _)| *line);
-                self.faults.push(*Diagnostic::new(line, 1, 5, error.message));
+                let mut message = error.message;
+                let clash = self.replaced.iter().find(|it| [it.earlier, it.later].contains(&line));
+                if let Some(Replacement { earlier, later, setting }) = clash {
+                    message += &format!("; lines {earlier} and {later} both set `{setting}`");
+                }
+                self.faults.push(*Diagnostic::new(line, 1, 5, message));
                 return;
             }
         };

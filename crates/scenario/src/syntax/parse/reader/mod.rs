@@ -6,6 +6,7 @@ mod exercise;
 mod finish;
 mod protocol;
 mod regions;
+mod replaced;
 mod script;
 mod settings;
 mod staging;
@@ -16,6 +17,7 @@ use std::collections::BTreeMap;
 pub(crate) use self::code::unknown_types;
 #[doc(hidden)]
 pub use self::finish::last_time;
+use self::replaced::Replacement;
 use super::keywords::{
     KEYWORDS, OF_ONE, UNKNOWN_START, clock_off, is_action, is_beside, is_client_name, is_clock_off,
     is_known_start, lane_of, unknown_start,
@@ -48,7 +50,7 @@ pub(super) fn read(
     let mut scenario = reader.read(lines);
     let mut diagnostics = reader.faults;
     if reader.paired {
-        let beside = read_beside(lines, own, &mut diagnostics);
+        let beside = read_beside(lines, own, &mut diagnostics, &mut reader.replaced);
         if let (Some(scenario), Some(mut beside)) = (&mut scenario, beside) {
             let until = scenario.until.max(beside.until);
             (scenario.until, beside.until) = (until, until);
@@ -71,6 +73,7 @@ pub(super) fn read(
         link_revision: None,
         cues,
         asked: reader.asked,
+        replaced: reader.replaced.iter().map(Replacement::warning).collect(),
     })
 }
 
@@ -80,9 +83,12 @@ fn read_beside(
     lines: &[Lexed<'_>],
     own: &'static [Entry],
     faults: &mut Vec<Diagnostic>,
+    replaced: &mut Vec<Replacement>,
 ) -> Option<Scenario> {
     let mut reader = Reader { paired: true, lane: 1, own, ..Reader::default() };
     let scenario = reader.read(lines);
+    reader.replaced.retain(|it| !replaced.contains(it));
+    replaced.append(&mut reader.replaced);
     for mut fault in reader.faults {
         let known = |other: &Diagnostic| (other.line, other.column) == (fault.line, fault.column);
         if let Some(other) = faults.iter_mut().find(|other| known(other)) {
@@ -130,6 +136,7 @@ struct Reader {
     manual: bool,
     flaws: Vec<bool>,
     given: Vec<(u32, NodeId, Vec<String>)>,
+    replaced: Vec<Replacement>,
     /// The names of groups and regions, which are targets.
     groups: Vec<String>,
     regions: Vec<Region>,
