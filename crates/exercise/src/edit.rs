@@ -7,10 +7,9 @@ use crate::schedule::Schedule;
 use crate::subject::{RACK, Subject};
 use crate::text::{Text, as_words, given, items};
 use interleave_model::types::NodeId;
-use interleave_model::view::Value;
 use interleave_scenario::action::print_scheduled;
 use interleave_scenario::lex::lex;
-use interleave_scenario::{FullScenario, fact, parse_full};
+use interleave_scenario::{FullScenario, parse_full};
 use interleave_sim::session::Watch;
 
 /// A change of an exercise.
@@ -62,8 +61,10 @@ impl Edit {
             return Err("The ring needs a size, such as 360.".to_string());
         }
         // A text may describe an impossible state, such as to ask whether it is one.
-        if check_possible(old).is_ok() {
-            check_possible(&new)?;
+        let unreachable = |it: &FullScenario| (it.entry.kind.given.unreachable)(&it.setup);
+        if let (None, Some(why)) = (unreachable(old), unreachable(&new)) {
+            let why = new.start(Watch::RAW)?.cast().retell(&why);
+            return Err(format!("This state is impossible: {why}."));
         }
         Ok(new)
     }
@@ -87,17 +88,6 @@ fn read(text: &str) -> Result<FullScenario, String> {
         let line = text.lines().nth(faults[0].line as usize - 1).unwrap_or_default();
         format!("In `{line}`: {}", faults[0].text())
     })
-}
-
-fn check_possible(scenario: &FullScenario) -> Result<(), String> {
-    let session = scenario.start(Watch::PROPERTIES)?;
-    match fact::answer(&*session, &["possible"]) {
-        Ok(answer) if answer.value == Value::Bool(false) => {
-            let why = session.cast().retell(answer.explanation.trim_start_matches("No: "));
-            Err(format!("This state is impossible: {why}"))
-        }
-        _ => Ok(()),
-    }
 }
 
 fn fill(text: &mut Text<'_>, values: &[(Key, String)]) -> Result<(), String> {

@@ -85,6 +85,7 @@ fn impossible_states_are_refused_with_the_reason() {
     raft.assert_refuses(given(1, "log"), "2 1", "never decrease");
     raft.assert_refuses(given(1, "log"), "1 2 2", "Log Matching");
     raft.assert_refuses(given(2, "commit_index"), "4", "has committed index 4");
+    raft.assert_refuses(given(1, "term"), "2", "n3 has an entry of term 3, but no majority");
     raft.assert_refuses(Key::Setting("nodes"), "10", "9");
     Exercise::new("consistent_hashing").assert_refuses(given(1, "place"), "360", "359");
 }

@@ -23,7 +23,9 @@ pub(super) fn card(raft: &Raft, state: &State, names: NodeNames) -> Card {
     let (role, tone) = match (state.role, state.leader, state.voted_for) {
         _ if state.is_polling() => ("polling".to_string(), Tone::Trying),
         _ if role == "spare" => ("not a member".to_string(), tone),
-        (Role::Follower, None, Some(candidate)) if candidate != state.me => {
+        (Role::Follower, None, Some(candidate))
+            if candidate != state.me && !raft.start.is_vote_of_the_past(state) =>
+        {
             (format!("voted for {}", names.name(candidate)), tone)
         }
         _ => (role.to_string(), tone),

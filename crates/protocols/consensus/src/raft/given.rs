@@ -3,6 +3,7 @@
 use super::log::{Entry, Term};
 use super::state::{Peer, Role, State};
 use interleave_model::types::NodeId;
+use interleave_sim::GivenStates;
 
 /// The longest log that can be given.
 pub const ENTRIES_MAX: usize = 200;
@@ -50,6 +51,18 @@ pub(super) fn given(servers: u32, state: &mut State, words: &[&str]) -> Result<(
         ["role", ..] => Err("expected `role leader` or `role follower`".to_string()),
         [word, ..] => Err(format!("`{word}` cannot be given: {EXPECTED}")),
         [] => Err(EXPECTED.to_string()),
+    }
+}
+
+/// Returns the setting of a server's earlier line that a later one replaces.
+pub(super) fn replaced<'a>(earlier: &'a [String], later: &[String]) -> Option<&'a str> {
+    let term = |word: &String| word.parse::<Term>().ok();
+    match (earlier, later) {
+        ([first, ..], _) if first == "readers" => None,
+        ([first, own], [other, .., last]) if first == "term" && other == "log" => {
+            (term(own) < term(last)).then_some(first)
+        }
+        _ => GivenStates::same_setting(earlier, later),
     }
 }
 

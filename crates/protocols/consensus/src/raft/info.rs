@@ -17,7 +17,7 @@ pub(super) static INFO: Info = Info {
     summary: "Servers elect a leader, which copies the same log of commands to all of them.",
     reference: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, \
                 USENIX ATC 2014 (extended version)",
-    revision: 4,
+    revision: 5,
     servers: Count { default: 5, min: 1, max: interleave_blocks::quorum::SERVERS_MAX as u32 },
     clients: Count { default: 1, min: 0, max: 8 },
     params: Param::INFOS,

@@ -31,7 +31,8 @@
 //! | `reads`, `max_drift` | `read_index.rs`, `lease.rs` | §8; dissertation §6.4 |
 //! | `reads=follower`, `reads=stale` | `follower_reads.rs` | dissertation §6.4 |
 //!
-//! `given.rs` and `start.rs` set up the state of an exercise, and `questions/` answers it.
+//! `given.rs`, `start.rs` and `completion.rs` set up the state of an exercise, `reachable.rs` judges
+//! it, and `questions/` answers it.
 //!
 //! ## Guarantees
 //! The five properties of Figure 3: election safety, leader append-only, log matching, leader
@@ -93,7 +94,7 @@ use interleave_sim::rules::RuleGroup;
 use interleave_sim::session::Setup;
 use interleave_sim::truth::Truth;
 use interleave_sim::verdict::Verdicts;
-use interleave_sim::{Demand, Exceptions, Need};
+use interleave_sim::{Demand, Exceptions, GivenStates, Need};
 
 pub mod configuration;
 pub mod log;
@@ -103,6 +104,7 @@ mod card;
 mod check_quorum;
 mod client;
 mod commands;
+mod completion;
 mod election;
 mod follower_reads;
 mod fuzzing;
@@ -116,6 +118,7 @@ mod notes;
 mod pre_vote;
 mod properties;
 mod questions;
+mod reachable;
 mod read_index;
 mod reordering;
 mod replication;
@@ -127,6 +130,7 @@ mod stickiness;
 mod tests;
 mod transfer;
 mod view;
+mod winners;
 
 use configuration::{Configuration, QuorumSize};
 use info::{Flaw, Param, Property};
@@ -244,6 +248,9 @@ impl Protocol for Raft {
         Need::one_of(Param::MAX_DRIFT.name, Param::READS.name, &["lease"]),
     ];
     const NODE_LISTS: &'static [&'static str] = &["voters", "voted_for", "readers"];
+    const GIVEN: GivenStates = GivenStates::INDEPENDENT
+        .unreachable(|setup| Raft::of_setup(setup).start.unreachable)
+        .replaced(given::replaced);
     const EXCEPTIONS: Exceptions = Exceptions::NONE.beyond_repair(
         "without `no_op`, a leader commits the entries of earlier terms only with a \
          new request",

@@ -1,17 +1,16 @@
 //! What follows from all `given` lines together, whatever their order.
-//!
-//! A given leader has won an election. So the servers that can have voted for it start in its term and
-//! with that vote, unless their own lines say otherwise. Without this, the term could get a second leader.
 
 use std::rc::Rc;
 
 use super::Raft;
+use super::completion::{Stated, complete};
 use super::given::given;
 use super::log::{Index, Log, Term};
-use super::questions::possible::{check_leader, possible_voters};
+use super::reachable::Past;
 use super::read_index::ReadPath;
 use super::state::{Peer, State};
-use interleave_blocks::quorum::{bit, nodes};
+use interleave_blocks::outlook::those;
+use interleave_blocks::quorum::bit;
 use interleave_model::types::{NodeId, NodeNames};
 use interleave_sim::session::Setup;
 
@@ -21,13 +20,19 @@ pub(super) struct Start {
     servers: Vec<Server>,
     /// True if some log is given.
     pub has_logs: bool,
+    /// Why Raft cannot reach the given state.
+    pub unreachable: Option<String>,
 }
 
 #[derive(Clone, Debug, Default)]
 struct Server {
-    /// The term and the vote that a given leader implies.
+    /// Its term and its vote, whether they are given or implied.
     term: Term,
     voted_for: Option<NodeId>,
+    /// True if no line states that vote.
+    is_vote_implied: bool,
+    /// The given leader of its term, if it has voted for that leader.
+    leader: Option<NodeId>,
     /// For a leader: its voters, the end of its log, and why it cannot lead.
     votes: u64,
     last_index: Index,
@@ -40,7 +45,7 @@ struct Server {
 impl Start {
     pub fn new(raft: &Raft, setup: &Setup) -> Start {
         let mut start = Start::default();
-        if setup.given.is_empty() {
+        if !setup.gives_states() {
             return start;
         }
         let names = NodeNames { servers: raft.servers, clients: setup.params.clients };
@@ -51,26 +56,24 @@ impl Start {
             let Some(state) = states.get_mut(node.index()).map(Rc::make_mut) else { continue };
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
             match words[..] {
-                ["voted_for", name] => state.voted_for = find(setup, names, name),
+                ["voted_for", name] => {
+                    state.voted_for = find(setup, names, name).filter(|it| !names.is_client(*it));
+                }
                 ["readers", ref clients @ ..] => {
                     if let Err(why) = start.add_readers(raft, (setup, names), *node, clients) {
                         start.servers[node.index()].readers_error = Some(why);
                     }
                 }
-                ["term" | "log" | "role" | "next_index", ..] => {
+                ["term" | "log" | "commit_index" | "role" | "next_index", ..] => {
                     is_valid &= given(raft.servers, state, &words).is_ok()
                 }
                 _ => {}
             }
             start.has_logs |= state.log.last_index() > 0;
-            if state.is_leader() && !says(setup, *node, &["term"]) {
-                state.current_term = state.current_term.max(1);
-            }
         }
         // A wrong line has its own error, which its consequences must not hide.
-        for node in names.servers().filter(|node| is_valid && states[node.index()].is_leader()) {
-            let elected = start.elect(raft, (setup, names), &states, &states[node.index()]);
-            start.servers[node.index()].leader_error = elected.err();
+        if is_valid {
+            start.fill_in(raft, (setup, names), states);
         }
         start
     }
@@ -103,7 +106,16 @@ impl Start {
 
     /// The given leader that a server has elected, while it is in that term.
     pub fn leader(&self, state: &State) -> Option<NodeId> {
-        self.servers.get(state.me.index()).filter(|it| it.term == state.current_term)?.voted_for
+        self.servers.get(state.me.index()).filter(|it| it.term == state.current_term)?.leader
+    }
+
+    /// Returns true while a server's vote is only that of an election before the run, which no line
+    /// states and whose winner no longer leads.
+    pub fn is_vote_of_the_past(&self, state: &State) -> bool {
+        self.servers.get(state.me.index()).is_some_and(|it| {
+            let is_same = (it.term, it.voted_for) == (state.current_term, state.voted_for);
+            is_same && it.is_vote_implied && it.leader.is_none()
+        })
     }
 
     /// The server that is given for a client's reads.
@@ -134,59 +146,62 @@ impl Start {
         Ok(())
     }
 
-    /// Gives a leader its votes. The error says why it cannot lead.
-    fn elect(
+    /// Completes the states that the lines give, and notes what each server starts with.
+    fn fill_in(
         &mut self,
         raft: &Raft,
         (setup, names): (&Setup, NodeNames),
-        states: &[Rc<State>],
-        leader: &State,
-    ) -> Result<(), String> {
-        let (me, term, last_index) = (leader.me, leader.current_term, leader.log.last_index());
-        if says(setup, me, &[Setup::ABSENT])
-            || says(setup, me, &["role", "follower"])
-            || !raft.may_campaign(leader)
-        {
-            return Err("a leader cannot be absent, a spare or a follower".to_string());
-        }
-        if term == 0 || says(setup, me, &["voted_for"]) && leader.voted_for != Some(me) {
-            return Err("a leader has voted for itself, in term 1 or later".to_string());
-        }
-        let end = last_index + 1;
-        if leader.peers.iter().any(|peer| !(1..=end).contains(&peer.next_index)) {
-            return Err(format!(
-                "the leader's log ends at {last_index}, so nextIndex is between 1 and {end}"
-            ));
-        }
-        check_leader(states, leader, names)?;
-
-        let mut votes = 0;
-        for node in
-            nodes(possible_voters(states, &leader.log, term) & raft.first_configuration.voters)
-        {
-            let (voter, server) = (&states[node.index()], &mut self.servers[node.index()]);
-            if voter.current_term <= term {
-                let is_behind = voter.current_term < term
-                    && (voter.is_leader() || says(setup, node, &["term"]));
-                if is_behind || says(setup, node, &["voted_for"]) && voter.voted_for != Some(me) {
-                    continue;
-                }
-                if server.term < term {
-                    (server.term, server.voted_for) = (term, Some(me));
-                }
+        mut states: Vec<Rc<State>>,
+    ) {
+        let stating = |word| those(&states, |state| says(setup, state.me, &[word]));
+        let mut stated = Stated { terms: stating("term"), votes: stating("voted_for") };
+        for (state, server) in states.iter_mut().map(Rc::make_mut).zip(&mut self.servers) {
+            let me = bit(state.me);
+            if stated.terms & me == 0 && (state.is_leader() || state.voted_for.is_some()) {
+                state.current_term = state.current_term.max(1);
             }
-            votes |= bit(node);
+            if state.is_leader() {
+                state.voted_for = state.voted_for.or((stated.votes & me == 0).then_some(state.me));
+                stated.terms |= me;
+                server.leader_error = check_leader(raft, setup, state).err();
+            }
         }
-        if !raft.is_quorum(leader, votes) {
-            return Err(format!(
-                "no majority can have elected it in term {term}: too many servers have an earlier \
-                 term, another vote, or a log that is more up to date"
-            ));
+        self.unreachable = complete(raft, &mut states, stated, names).err();
+
+        let past = Past::of(raft, &states);
+        for (state, server) in states.iter().zip(&mut self.servers) {
+            (server.term, server.voted_for) = (state.current_term, state.voted_for);
+            server.is_vote_implied = stated.votes & bit(state.me) == 0;
+            let election = past.elections.iter().find(|it| it.term == state.current_term);
+            server.leader =
+                state.voted_for.filter(|_| election.is_some_and(|it| it.leader == state.voted_for));
+            if let Some(election) = election.filter(|_| state.is_leader()) {
+                server.votes = past.votes(election, &states, state.me) | bit(state.me);
+                server.last_index = state.log.last_index();
+            }
         }
-        let server = &mut self.servers[me.index()];
-        (server.votes, server.last_index) = (votes, last_index);
-        Ok(())
     }
+}
+
+/// Refuses a leader whose own lines contradict each other.
+fn check_leader(raft: &Raft, setup: &Setup, leader: &State) -> Result<(), String> {
+    let (me, last_index) = (leader.me, leader.log.last_index());
+    if says(setup, me, &[Setup::ABSENT])
+        || says(setup, me, &["role", "follower"])
+        || !raft.may_campaign(leader)
+    {
+        return Err("a leader cannot be absent, a spare or a follower".to_string());
+    }
+    if leader.current_term == 0 || leader.voted_for != Some(me) {
+        return Err("a leader has voted for itself, in term 1 or later".to_string());
+    }
+    let end = last_index + 1;
+    if leader.peers.iter().any(|peer| !(1..=end).contains(&peer.next_index)) {
+        return Err(format!(
+            "the leader's log ends at {last_index}, so nextIndex is between 1 and {end}"
+        ));
+    }
+    Ok(())
 }
 
 /// Returns true if a `given` line of the node begins with these words.

@@ -2,13 +2,12 @@
 
 mod elections;
 pub(super) mod linked;
-pub(super) mod possible;
 mod repair;
 mod safety;
 
-use super::Raft;
-use super::configuration::Configuration;
-use interleave_blocks::quorum::{Tally, majority};
+use super::{Raft, reachable};
+use interleave_model::view::Value;
+use interleave_sim::Solution;
 use interleave_sim::protocol::{Question, Situation};
 
 type Cluster<'a> = Situation<'a, Raft>;
@@ -24,12 +23,16 @@ const SOLVED: &[Question<Raft>] = &[
         safety::safe_entry,
     ),
     Question::new("repair", &["SERVER"], "How does the leader repair {0}?", repair::repair),
-    Question::new("possible", &[], "Can Raft reach this state?", possible::possible),
+    Question::new("possible", &[], "Can Raft reach this state?", possible),
 ];
 
-/// Returns true for a true majority, even if a flaw changes the size of a quorum.
-fn is_majority(configuration: Configuration, servers: u64) -> bool {
-    configuration.tally(servers, 0, majority) == Tally::Won
+fn possible(raft: &Raft, cluster: &Cluster<'_>, _: &[&str]) -> Result<Solution, String> {
+    let (states, names) = (cluster.servers.states, cluster.servers.names);
+    let (is_possible, text) = match reachable::check(raft, states, &cluster.in_flight, names) {
+        Ok(()) => (true, "Yes, as far as the logs, votes and commit indices show.".to_string()),
+        Err(why) => (false, format!("No: {why}.{}", caveat(cluster))),
+    };
+    Ok(Solution::new(Value::Bool(is_possible), text))
 }
 
 /// The sentence that ends an answer which disregards flaws, if the run has any.

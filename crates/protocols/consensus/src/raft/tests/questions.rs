@@ -21,8 +21,8 @@ fn an_impossible_state_has_its_reason() {
         ("n1 log 1 1, n2 log 1 1, n3 log 1 2", "n3 has an entry of term 2, but"),
         ("n1 log 1, n1 commit_index 1", "n2 could lead a later term without entry 1"),
         ("n1 log 1 2 4, n2 log 1 2, n3 log 1 3, n1 commit_index 2", "n3 could lead"),
-        ("n1 voted_for n1", "begin with term 1"),
-        ("n1 term 2, n1 voted_for n2", "has not reached"),
+        ("n1 term 0, n1 voted_for n1", "begin with term 1"),
+        ("n1 term 2, n1 voted_for n2, n2 term 1", "has not reached"),
         ("n1 term 1, n2 term 1, n1 voted_for n2, n2 voted_for n1", "votes for itself"),
     ] {
         let text = explain(lines, &["possible"]);

@@ -23,7 +23,7 @@ fn reversed(lines: &str) -> String {
 }
 
 #[test]
-fn an_impossible_leader_is_refused_in_any_order() {
+fn a_leader_with_contradictory_lines_is_refused_in_any_order() {
     for (lines, reason) in [
         ("n1 next_index 5", "between 1 and 1"),
         ("n1 next_index 0 1, n1 log 1", "between 1 and 2"),
@@ -33,10 +33,6 @@ fn an_impossible_leader_is_refused_in_any_order() {
         ("n1 role leader, n1 voted_for n2", "voted for itself"),
         ("n1 role leader, n1 absent", "cannot be absent"),
         ("n1 next_index 1, n1 role follower", "or a follower"),
-        ("n1 role leader, n2 role leader", "both lead term 1"),
-        ("n1 role leader, n1 log 1, n2 log 1 1", "which its leader n1 lacks"),
-        ("n1 role leader, n1 term 2, n2 log 1, n3 log 1", "no majority"),
-        ("n1 role leader, n1 term 2, n2 term 1, n3 voted_for n3", "no majority"),
         ("n1 next_index 3, n1 log 1 x", "`x` is not"),
         ("n2 readers c1", "needs `reads=follower`"),
     ] {
