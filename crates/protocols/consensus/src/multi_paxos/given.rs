@@ -4,6 +4,7 @@ use super::ledger::{Ledger, Proposal};
 use super::state::State;
 use interleave_blocks::ballot::Ballot;
 use interleave_blocks::sessions::Command;
+use interleave_sim::GivenStates;
 
 /// The maximum number of slots that can be given.
 pub const SLOTS_MAX: usize = 200;
@@ -41,6 +42,7 @@ pub(super) fn given(servers: u32, state: &mut State, words: &[&str]) -> Result<(
             let Some(chosen) = chosen else {
                 return Err(format!("`{word}` is not a slot of the log before its first gap"));
             };
+            state.learned = Ledger::default();
             for slot in 1..=chosen {
                 if let Some(proposal) = state.accepted.get(slot) {
                     state.learned.set(slot, proposal.clone());
@@ -54,15 +56,25 @@ pub(super) fn given(servers: u32, state: &mut State, words: &[&str]) -> Result<(
     }
 }
 
+/// Returns the setting of a server's earlier line that a later one replaces.
+pub(super) fn replaced<'a>(earlier: &'a [String], later: &[String]) -> Option<&'a str> {
+    match (earlier, later) {
+        ([first, own], [other, log @ ..]) if first == "promised" && other == "log" => {
+            log.iter().any(|word| Ballot::parse(word) > Ballot::parse(own)).then_some(first)
+        }
+        _ => GivenStates::same_setting(earlier, later),
+    }
+}
+
 /// Promises a ballot. Its proposer must have used its round.
-fn promise(state: &mut State, promised: Ballot) {
+pub(super) fn promise(state: &mut State, promised: Ballot) {
     state.promised = promised;
     if promised.node() == state.me {
         state.round = promised.round;
     }
 }
 
-fn highest(accepted: &Ledger) -> Ballot {
+pub(super) fn highest(accepted: &Ledger) -> Ballot {
     let ballots = accepted.range(1, u64::MAX).flatten().map(|proposal| proposal.ballot);
     ballots.max().unwrap_or_default()
 }

@@ -15,7 +15,7 @@ pub(super) static INFO: Info = Info {
     title: "Multi-Paxos",
     summary: "Servers agree on one command for each slot of a log, usually with the help of a leader.",
     reference: "Lamport, Paxos Made Simple, ACM SIGACT News 32(4), 2001, §3",
-    revision: 3,
+    revision: 4,
     servers: Count { default: 5, min: 1, max: interleave_blocks::quorum::SERVERS_MAX as u32 },
     clients: Count { default: 1, min: 0, max: 8 },
     params: Param::INFOS,

@@ -76,6 +76,7 @@ use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
 use interleave_sim::Demand;
 use interleave_sim::Exceptions;
+use interleave_sim::GivenStates;
 use interleave_sim::Need;
 use interleave_sim::action::Action;
 use interleave_sim::info::{Info, Knob, Params};
@@ -83,6 +84,7 @@ use interleave_sim::load::size_with;
 use interleave_sim::protocol::{Cx, Dashboard, Protocol, Request, Servers, TimerTag};
 use interleave_sim::rng::Rng;
 use interleave_sim::rules::RuleGroup;
+use interleave_sim::session::Setup;
 use interleave_sim::verdict::Verdicts;
 
 pub mod ledger;
@@ -97,6 +99,7 @@ mod phase1;
 mod phase2;
 mod properties;
 mod rules;
+mod start;
 mod story;
 #[cfg(test)]
 mod tests;
@@ -104,6 +107,7 @@ mod view;
 
 use info::{Flaw, Note, Param};
 use ledger::{Proposal, Slot};
+use start::Start;
 pub use state::State;
 
 #[doc(hidden)]
@@ -120,6 +124,8 @@ pub struct MultiPaxos {
     batch: u64,
     quorums: Quorums,
     flaws: Flaws,
+    /// What follows from all `given` lines together.
+    start: Start,
 }
 
 /// The flaws: rules that are left out.
@@ -279,6 +285,9 @@ impl Protocol for MultiPaxos {
     const ALARMS: &'static [&'static str] = &[Note::BecameCandidate.id()];
     const SENT_ONCE: &'static [&'static str] = &["Prepare", "Accept"];
     const NEEDS: &'static [Need] = &[Need::load(Param::BUNDLE.name)];
+    const GIVEN: GivenStates = GivenStates::INDEPENDENT
+        .unreachable(|setup| MultiPaxos::of_setup(setup).start.unreachable)
+        .replaced(given::replaced);
     const EXCEPTIONS: Exceptions = Exceptions::NONE.caution(caution);
     type State = State;
     type Msg = Msg;
@@ -303,10 +312,20 @@ impl Protocol for MultiPaxos {
                 apply_twice: Flaw::ApplyTwice.is_on(params),
                 proposal_changed: Flaw::ProposalChanged.is_on(params),
             },
+            start: Start::default(),
         }
     }
 
+    fn of_setup(setup: &Setup) -> MultiPaxos {
+        let paxos = MultiPaxos::new(&setup.params);
+        MultiPaxos { start: Start::new(paxos.quorums, setup), ..paxos }
+    }
+
     fn init(&self, me: NodeId) -> State {
+        self.start.state(me)
+    }
+
+    fn on_wipe(&self, _old: &State, me: NodeId) -> State {
         State::new(me)
     }
 

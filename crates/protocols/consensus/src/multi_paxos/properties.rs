@@ -11,6 +11,7 @@ use std::rc::Rc;
 use super::MultiPaxos;
 use super::info::Property;
 use super::ledger::{Ledger, Proposal, Slot};
+use super::start::can_be_chosen;
 use super::state::State;
 use interleave_blocks::ballot::Ballot;
 use interleave_blocks::flexible::Quorums;
@@ -110,6 +111,12 @@ impl Monitor {
                 let scene = Scene { node, state, before: Seen::default(), names, quorums };
                 self.acceptance(&scene, verdicts);
                 self.seen[node.index()].accepted = state.accepted.written().len();
+                // Later ballots may have replaced the acceptances that chose a given slot.
+                for (slot, proposal) in fresh(&state.learned, 0) {
+                    if can_be_chosen(quorums, servers.states.iter().map(|it| &**it), slot) {
+                        self.choice(&scene, slot, proposal, verdicts);
+                    }
+                }
             }
         }
         let state = &*servers.states[node.index()];

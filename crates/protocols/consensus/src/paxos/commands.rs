@@ -1,10 +1,10 @@
 //! The command `propose`, which starts a ballot of the reader's choice without a client.
 
+use super::Paxos;
 use super::ballot::Ballot;
 use super::given::parse_value;
 use super::info::Note;
 use super::state::State;
-use super::{Paxos, reachable};
 use interleave_model::spec::Shortcut;
 use interleave_model::types::NodeNames;
 use interleave_sim::command::Command;
@@ -56,17 +56,8 @@ impl Paxos {
         if ballot <= state.claims.used {
             return Err("its ballot must be higher than all that it has used");
         }
-        for given in &self.given {
-            if given.accepted == ballot {
-                return Err("that ballot already has a value in the given state");
-            }
-            // Promises that the text leaves out cannot stop a lower ballot, as they would have to.
-            if given.accepted > ballot
-                && !self.flaws.break_agreement()
-                && reachable::check(self, given, Ballot::default()).is_err()
-            {
-                return Err("a higher ballot has a value, so first give the promises for that one");
-            }
+        if self.given.iter().any(|given| given.accepted == ballot) {
+            return Err("that ballot already has a value in the given state");
         }
         Ok(ballot)
     }

@@ -16,7 +16,7 @@ enum Line<'a> {
 }
 
 impl Paxos {
-    /// Collects the valid lines of all nodes. [`Paxos::give`] reports the others.
+    /// Collects the valid lines of all nodes. [`Paxos::check_line`] reports the others.
     pub(super) fn read_given(&mut self, setup: &Setup) {
         for (node, words) in &setup.given {
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
@@ -34,27 +34,24 @@ impl Paxos {
         }
     }
 
-    /// Checks a line against all others, and applies it.
-    pub(super) fn give(&self, state: &mut State, words: &[&str]) -> Result<(), String> {
-        let line = parse(words)?;
-        let given = self.given.get(state.me.index()).ok_or(USAGE)?;
-        if given.topics.iter().filter(|topic| *topic == words[0]).count() > 1 {
-            return Err(format!("this server has more than one `{}` line", words[0]));
-        }
-        match line {
-            Line::Roles(_) if self.roles.acceptors == 0 => {
-                return Err("at least one server must be an acceptor".to_string());
+    /// A ballot has a value only after a quorum has promised it. If the lines do not show that quorum,
+    /// the acceptors without a `promised` line have promised the ballot. Otherwise a lower ballot could
+    /// still get another value chosen.
+    pub(super) fn imply_promises(&mut self) {
+        let votes = self.given_acceptors().filter(|it| !it.accepted.is_none());
+        let unsupported = votes.filter(|vote| reachable::check(self, vote).is_err());
+        let Some(ballot) = unsupported.map(|vote| vote.accepted).max() else { return };
+        for (node, given) in (0..).map(NodeId).zip(&mut self.given) {
+            if self.roles.accepts(node) {
+                given.promised.get_or_insert(ballot.max(given.accepted));
             }
-            Line::Roles(_) => return Ok(()),
-            _ if !self.roles.accepts(state.me) => {
-                return Err(
-                    "this server is no acceptor, so it cannot promise or accept".to_string()
-                );
-            }
-            Line::Accepted(ballot, _) if !ballot.is_none() => self.check_accepted(given)?,
-            Line::Accepted(..) | Line::Promised(_) => {}
         }
+    }
 
+    /// The state with which a node starts the run.
+    pub(super) fn given_state(&self, me: NodeId) -> State {
+        let mut state = State::new(me, self.servers);
+        let Some(given) = self.given.get(me.index()) else { return state };
         if let Some(proposal) = given.proposal() {
             state.accept(proposal);
         }
@@ -62,7 +59,27 @@ impl Paxos {
         if !state.promised.is_none() {
             state.promise(state.promised);
         }
-        Ok(())
+        state
+    }
+
+    /// Checks a line against all others.
+    pub(super) fn check_line(&self, me: NodeId, words: &[&str]) -> Result<(), String> {
+        let line = parse(words)?;
+        let given = self.given.get(me.index()).ok_or(USAGE)?;
+        if given.topics.iter().filter(|topic| *topic == words[0]).count() > 1 {
+            return Err(format!("this server has more than one `{}` line", words[0]));
+        }
+        match line {
+            Line::Roles(_) if self.roles.acceptors == 0 => {
+                Err("at least one server must be an acceptor".to_string())
+            }
+            Line::Roles(_) => Ok(()),
+            _ if !self.roles.accepts(me) => {
+                Err("this server is no acceptor, so it cannot promise or accept".to_string())
+            }
+            Line::Accepted(ballot, _) if !ballot.is_none() => self.check_accepted(given),
+            Line::Accepted(..) | Line::Promised(_) => Ok(()),
+        }
     }
 
     /// The given states of the acceptors.
@@ -91,7 +108,7 @@ impl Paxos {
         if flaws.break_agreement() {
             return Ok(());
         }
-        reachable::check(self, given, *ballot)
+        reachable::check(self, given)
     }
 }
 

@@ -13,7 +13,7 @@ pub(super) static INFO: Info = Info {
     title: "Paxos",
     summary: "Several servers agree on one value, and never change it.",
     reference: "Lamport, Paxos Made Simple, 2001",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 5, min: 1, max: SERVERS_MAX as u32 },
     clients: Count { default: 2, min: 0, max: 8 },
     params: Param::INFOS,

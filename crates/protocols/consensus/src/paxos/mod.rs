@@ -235,15 +235,20 @@ impl Protocol for Paxos {
             Paxos { has_clients: setup.params.clients > 0, ..Paxos::new(&setup.params) };
         paxos.read_given(setup);
         paxos.quorums = Quorums::new(Self::INFO, &setup.params, paxos.roles.acceptors.count_ones());
+        paxos.imply_promises();
         paxos
     }
 
     fn init(&self, me: NodeId) -> State {
+        self.given_state(me)
+    }
+
+    fn on_wipe(&self, _old: &State, me: NodeId) -> State {
         State::new(me, self.servers)
     }
 
     fn given(&self, state: &mut State, words: &[&str]) -> Result<(), String> {
-        self.give(state, words)
+        self.check_line(state.me, words)
     }
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Paxos>) {

@@ -11,14 +11,13 @@ use super::state::Given;
 use interleave_model::sort::SortShort;
 use interleave_model::types::NodeId;
 
-/// Says why no proposer can have made the proposal of `vote`. An acceptor without a `promised` line
-/// counts as having promised `assumed`.
-pub(super) fn check(paxos: &Paxos, vote: &Given, assumed: Ballot) -> Result<(), String> {
+/// Says why no proposer can have made the proposal of `vote`.
+pub(super) fn check(paxos: &Paxos, vote: &Given) -> Result<(), String> {
     let Given { accepted: ballot, value, .. } = vote;
     let needed = paxos.quorums.phase1 as usize;
     let promisers = |ballot: Ballot| {
         let acceptors = paxos.given_acceptors();
-        acceptors.filter(move |it| it.promised.unwrap_or(assumed).max(it.accepted) >= ballot)
+        acceptors.filter(move |it| it.promise().max(it.accepted) >= ballot)
     };
     let count = promisers(*ballot).count();
     if count < needed {

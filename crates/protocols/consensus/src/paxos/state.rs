@@ -124,7 +124,7 @@ impl Journal {
 /// What the `given` lines say about one node.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Given {
-    /// `None` if no line states it.
+    /// `None` if no line states or implies it.
     pub promised: Option<Ballot>,
     pub accepted: Ballot,
     pub value: String,

@@ -103,14 +103,11 @@ fn a_command_that_could_give_a_ballot_two_values_is_refused() {
         (N2, "5", "another proposer"),
         (N2, "6.1", "another proposer"),
         (N2, "3", "already has a value"),
-        (N2, "2", "give the promises"),
         (N3, "7", "no proposer"),
     ] {
         let seen = propose(&paxos, &mut states[node.index()], ballot, "y");
         assert!(seen.sent.is_empty() && seen.text("command_refused").contains(reason), "{reason}");
     }
-    let (paxos, mut states) = three("n3 accepted 3 x,n1 promised 3", &[]).expect("possible");
-    assert_eq!(propose(&paxos, &mut states[1], "2", "y").sent.len(), 2);
 }
 
 #[test]
