@@ -39,6 +39,7 @@ mod diagram;
 mod directed;
 mod evidence;
 mod exercises;
+mod given_lines;
 mod expected;
 mod explore;
 mod flexible_quorums;

@@ -10,6 +10,7 @@
 //! - Two runs of a seed have the same digest, seeking equals replaying, and a fork leaves the
 //!   original alone.
 //! - Random faults cause no panic and violate no `Always` property.
+//! - If it takes `given` lines, `given_states` draws random ones, and no run from them violates anything.
 //! - A scenario or a fuzzed run reaches every `Sometimes` property and every note.
 //! - The fuzzer catches each flaw by a property that the flaw names. A scenario of the library
 //!   shows the same; call it `ID-flaw-NAME.scenario`, with hyphens for underscores.
@@ -40,6 +41,7 @@ mod checks_can_fail;
 mod designs;
 mod explaining;
 mod fuzzing;
+mod given_states;
 mod golden;
 mod idle_lines;
 mod lost_disks;

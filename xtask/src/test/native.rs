@@ -52,6 +52,7 @@ const SLOW: &[&str] = &[
     "reads_miss_the_latest_write_as_often",
     "released_results_with_code",
     "tasks_refute_what_needs_a_long_partition",
+    "ten_thousand_runs_from_given_states",
     "the_default_seeds_",
     "the_last_raft_task_refutes",
     "the_rate_of_two_regions_is_sustained",
