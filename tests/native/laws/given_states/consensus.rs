@@ -132,6 +132,11 @@ pub fn raft(entry: &Entry, params: &Params, rng: &mut Rng) -> Option<Vec<String>
 /// Any promises and proposals, of which the product refuses many.
 pub fn paxos(entry: &Entry, params: &Params, rng: &mut Rng) -> Option<Vec<String>> {
     let acceptors = params.count(entry.info, "acceptors").min(params.servers.into());
+    let sizes = ["phase1_quorum", "phase2_quorum"].map(|name| params.count(entry.info, name));
+    // Quorums that need not overlap promise nothing about values.
+    if !sizes.contains(&0) && sizes[0] + sizes[1] <= params.servers.into() {
+        return None;
+    }
     let is_plain = rng.chance(500_000);
     let ballot =
         |round| if is_plain { format!("{round}") } else { format!("{round}.{}", round % 2 + 1) };
