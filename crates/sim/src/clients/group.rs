@@ -51,7 +51,7 @@ pub trait AnyClients {
         checker: HistoryChecker,
         promise: Consistency,
         names: NodeNames,
-        fault_free: Option<judge::FaultFree>,
+        circumstances: judge::Circumstances,
         limits: Limits,
     ) -> Work<Judgement>;
 }
@@ -316,10 +316,10 @@ impl<S: Service> AnyClients for Clients<S> {
         checker: HistoryChecker,
         promise: Consistency,
         names: NodeNames,
-        fault_free: Option<judge::FaultFree>,
+        circumstances: judge::Circumstances,
         limits: Limits,
     ) -> Work<Judgement> {
-        judge::checker::<S>(checker)(self.callers[..].into(), promise, names, fault_free, limits)
+        judge::checker::<S>(checker)(self.callers[..].into(), promise, names, circumstances, limits)
     }
 }
 

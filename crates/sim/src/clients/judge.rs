@@ -29,6 +29,13 @@ pub struct FaultFree {
     pub recovery_time: Time,
 }
 
+/// What a checker needs to know about a run besides its calls.
+pub struct Circumstances {
+    pub fault_free: Option<FaultFree>,
+    /// The rows that the scenario gives in place of the service's own initial rows, if any.
+    pub given_rows: Vec<(String, String)>,
+}
+
 /// A client with its operations and answers in the service's types.
 #[derive(Clone)]
 pub struct Caller<S: Service> {
@@ -44,7 +51,7 @@ pub struct Caller<S: Service> {
 
 /// The checker of a service.
 type Checker<S> =
-    fn(Box<[Rc<Caller<S>>]>, Consistency, NodeNames, Option<FaultFree>, Limits) -> Work<Judgement>;
+    fn(Box<[Rc<Caller<S>>]>, Consistency, NodeNames, Circumstances, Limits) -> Work<Judgement>;
 
 static KEY_VALUE_CHECKER: OnceLock<Checker<KeyValue>> = OnceLock::new();
 static CONSENSUS_CHECKER: OnceLock<Checker<Consensus>> = OnceLock::new();
@@ -90,7 +97,7 @@ fn check<S: Service>(
     clients: Box<[Rc<Caller<S>>]>,
     promise: Consistency,
     names: NodeNames,
-    fault_free: Option<FaultFree>,
+    Circumstances { fault_free, given_rows }: Circumstances,
     limits: Limits,
 ) -> Work<Judgement> {
     // Which checker the service needs is a constant, so the compiler leaves the other one out. It
@@ -106,7 +113,8 @@ fn check<S: Service>(
             judgement
         }),
         _ => Box::pin(async move {
-            let history = transactions(&sent(&clients), names);
+            let rows = if given_rows.is_empty() { S::default().rows() } else { given_rows };
+            let history = transactions(&sent(&clients), &rows, names);
             let report = isolation::judge_in_turns(&history, &limits).await;
             Judgement::of_transactions(&history, &report, promise)
         }),
@@ -209,10 +217,14 @@ async fn operations<S: Service>(
     registers::judge(&history, &registers, promise, judgement, &limits).await
 }
 
-/// Combines the calls into transactions.
-fn transactions<S: Service>(calls: &Sent<'_, S>, names: NodeNames) -> isolation::History {
+/// Combines the calls into transactions that start from these rows. Of two with one key, the later counts.
+fn transactions<S: Service>(
+    calls: &Sent<'_, S>,
+    rows: &[(String, String)],
+    names: NodeNames,
+) -> isolation::History {
     let mut history = isolation::History::new();
-    S::default().rows().iter().for_each(|(key, value)| history.given(key, value));
+    rows.iter().rev().for_each(|(key, value)| history.given(key, value));
     for &(caller, call, record) in calls {
         let Some(op) = caller.ops.get(call) else { continue };
         let (statements, answered_at) = match outcome((caller, call, record)) {

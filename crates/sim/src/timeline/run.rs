@@ -16,7 +16,7 @@ use super::history::{History, SEGMENT};
 use super::memory;
 use crate::analysis::{load_panels, navigate};
 use crate::basics::digest::Digest;
-use crate::clients::judge::FaultFree;
+use crate::clients::judge::{Circumstances, FaultFree};
 use crate::contract::linked::{HistoryChecker, RecoveryChecker};
 use crate::contract::protocol::Protocol;
 use crate::contract::rules::RuleGroup;
@@ -796,7 +796,8 @@ impl Session for Run {
         let recovery_time = self.setup.stretched(recovery_time, recovery::PROMPT).max(QUIET);
         let fault_free =
             self.fault_free_since(CALM).map(|since| FaultFree { since, recovery_time });
-        self.live.engine.callers().judge(checker, promise, self.names(), fault_free, limits)
+        let circumstances = Circumstances { fault_free, given_rows: self.setup.given_rows() };
+        self.live.engine.callers().judge(checker, promise, self.names(), circumstances, limits)
     }
 
     fn recovery_with(&self, checker: RecoveryChecker) -> Recovery {
