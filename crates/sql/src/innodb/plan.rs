@@ -52,7 +52,8 @@ pub fn choose(query: &Query, indexes: &[Index], variation: Option<Variation>) ->
     if variation == Some(Variation::Scans) {
         searches.retain(|plan| plan.index == 0 || plan.ranges.iter().all(Range::is_point));
     }
-    if let Some(plan) = searches.iter().find(|plan| plan.is_const || plan.ranges.is_empty()) {
+    let certain = searches.iter().filter(|plan| plan.is_const || plan.ranges.is_empty());
+    if let Some(plan) = certain.min_by_key(|plan| planner.is_searched_by_list(plan.index)) {
         return plan.clone();
     }
     let narrowest = (1..indexes.len())
@@ -163,6 +164,14 @@ impl Planner<'_> {
                 && columns.next().is_some_and(|&it| *key == Term::Field(it))
         });
         fits.then_some(is_backward)
+    }
+
+    /// The optimizer looks up `k = 4` before it sees that a list such as `id IN (4, 4)` has one value.
+    fn is_searched_by_list(&self, index: usize) -> bool {
+        let field = Term::Field(self.columns(index)[0]);
+        self.query.filter.split(Operator::And).iter().any(|part| {
+            matches!(part, Term::Apply(Operator::In, operands, _) if operands.len() > 2 && operands[0] == field)
+        })
     }
 
     /// Returns true for what `EXPLAIN` calls `ref`.

@@ -12,7 +12,7 @@ pub const INFO: &Info = &Info {
     title: "MVCC in SQL",
     summary: "Consoles that answer as PostgreSQL and MySQL do, with the versions and locks behind each wait.",
     reference: SOURCE,
-    revision: 1,
+    revision: 2,
     servers: Count { default: 1, min: 1, max: 1 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,
