@@ -158,16 +158,19 @@ impl<M: Clone> Channels<M> {
     }
 
     /// Returns the packets to resend when the timer fires: those that have not been acknowledged
-    /// since it last fired.
-    pub fn again(&mut self) -> Vec<(NodeId, Packet<M>)> {
+    /// since it last fired. A congested link gets only the oldest one, because the others probably
+    /// wait in its queue.
+    pub fn again(&mut self, is_congested: impl Fn(NodeId) -> bool) -> Vec<(NodeId, Packet<M>)> {
         self.timed = false;
         let mut packets = Vec::new();
         for (place, end) in self.ends.iter_mut().enumerate() {
             let overdue = end.unacknowledged.len() - std::mem::take(&mut end.fresh);
             let window = WINDOW + GROWTH * std::mem::take(&mut end.progress);
+            let to = NodeId(place as u32);
+            let window = if is_congested(to) { 1 } else { window };
             for (number, body) in end.unacknowledged.iter().take(overdue.min(window)) {
                 let packet = Packet { number: *number, heard: end.heard, body: body.clone() };
-                packets.push((NodeId(place as u32), packet));
+                packets.push((to, packet));
             }
         }
         packets
@@ -194,7 +197,7 @@ mod tests {
                     wire.push(a.send(B, next));
                     next += 1;
                 }
-                1 => wire.extend(a.again().into_iter().map(|(_, packet)| packet)),
+                1 => wire.extend(a.again(|_| false).into_iter().map(|(_, packet)| packet)),
                 2 if rng.chance(500_000) => a.acknowledged(B, b.heard(A)),
                 _ if !wire.is_empty() => {
                     let at = rng.below(wire.len() as u64) as usize;
@@ -218,9 +221,12 @@ mod tests {
         for body in 0..10_000 {
             a.send(B, body);
         }
-        assert_eq!([a.again().len(), a.again().len(), a.again().len()], [0, WINDOW, WINDOW]);
+        assert_eq!(
+            [a.again(|_| false).len(), a.again(|_| false).len(), a.again(|_| false).len()],
+            [0, WINDOW, WINDOW]
+        );
         for _ in 0..4 {
-            a.again().into_iter().for_each(|(_, packet)| drop(b.receive(A, packet, true)));
+            a.again(|_| false).into_iter().for_each(|(_, packet)| drop(b.receive(A, packet, true)));
             a.acknowledged(B, b.heard(A));
         }
         assert_eq!((a.open(), b.heard(A)), (0, 10_000));

@@ -4,14 +4,18 @@
 //! limits, a backlog delays the answers, and the repetitions then add to the backlog. None of these limits
 //! applies to a run with only a [`FEW`] requests, such as one that a reader follows.
 
-use interleave_model::types::{MILLISECOND, SECOND, Time};
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
 use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::{Cx, Protocol};
 
 /// So many entries or requests are cheap enough to repeat at every timeout.
 pub const FEW: u64 = 8;
 
 /// The most entries or rows in a message to a server that catches up. It gets one such piece at a time.
 pub const PIECE: u64 = 32;
+
+/// A link is slow if it needs longer than this for such a piece.
+const SLOW: Time = 75 * MILLISECOND;
 
 /// How often [`Pieces`] can double that size.
 const DOUBLINGS_MAX: u8 = 5;
@@ -30,6 +34,18 @@ const MEMORY: Time = 500 * MILLISECOND;
 
 /// Backing off ends at this round trip.
 const ASSUMED_MAX: Time = SECOND / 2;
+
+/// The most entries or rows in a message to a server whose timeout leaves that much `slack`. It hears
+/// nothing else while the message is sent, so on a slow link a larger one would look like a crash.
+pub fn fitting<P: Protocol>(to: NodeId, slack: Time, cx: &Cx<'_, P>) -> u64 {
+    cx.items_within(to, slack / 4 * 3)
+}
+
+/// Returns true if a slow link is busy. A heartbeat or a repetition would only crowd out the messages
+/// that wait for it, and those are signs of life too.
+pub fn is_jammed<P: Protocol>(to: NodeId, cx: &Cx<'_, P>) -> bool {
+    cx.is_congested(to) && cx.items_within(to, SLOW) < PIECE
+}
 
 /// A retry budget: beyond the first [`FEW`] requests, a server repeats only a share of what is answered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

@@ -96,7 +96,7 @@ impl<M: Clone> Reliable<M> {
 
     /// Sends the messages again whose receipts are overdue.
     pub fn resend<P: Protocol<Msg = Wire<M>>>(&mut self, cx: &mut Cx<'_, P>) {
-        for (to, packet) in self.channels.again() {
+        for (to, packet) in self.channels.again(|to| cx.is_congested(to)) {
             cx.send(to, Wire::Data(packet));
         }
         self.set_timer(cx);

@@ -9,6 +9,7 @@ mod metrics;
 mod ramps;
 mod requests;
 mod services;
+mod slow_links;
 mod sweeps;
 mod users;
 

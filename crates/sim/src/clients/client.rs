@@ -4,8 +4,9 @@
 //! [`crate::clients::group`] keeps them with their types.
 //!
 //! A client asks the server that answered last, follows redirections, and after a timeout tries the
-//! next server. With an idempotency key, a retry repeats its serial number, so that servers can
-//! recognize it. Without one, every attempt is a new request.
+//! next server. Outdated redirections can lead it in a circle, so a client that finds no answer for a
+//! while asks all servers in turn. With an idempotency key, a retry repeats its serial number, so that
+//! servers can recognize it. Without one, every attempt is a new request.
 
 use std::hash::Hash;
 use std::rc::Rc;
@@ -15,8 +16,11 @@ use crate::basics::digest::Digest;
 use crate::contract::protocol::Answer;
 use crate::contract::session::{Call, ClientRules, Outcome};
 use crate::machine::core::{BACKOFF, TIMEOUT, TimerTag};
-use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Field, NodeView, Tone, Value};
+
+/// For so long, a redirection that leads nowhere may only be waiting for an election.
+const TRUST: Time = SECOND;
 
 /// A client.
 #[derive(Clone, Debug)]
@@ -29,6 +33,8 @@ pub struct Client {
     gap: u64,
     /// The server that it asks, unless the protocol chooses one for a call.
     target: NodeId,
+    /// From a redirection to the next answer. It outlasts a call that is given up.
+    search: Option<Search>,
     next_number: u64,
     current: Option<Attempt>,
     calls: Chunks<CallRecord>,
@@ -109,6 +115,14 @@ struct Attempt {
     redirections: u32,
 }
 
+#[derive(Clone, Copy, Debug)]
+struct Search {
+    /// The time of the first redirection.
+    since: Time,
+    /// The server that the client has last chosen by itself.
+    turn: NodeId,
+}
+
 /// An event at a client.
 pub enum ClientEvent {
     /// A new operation, and the server that it is sent to first, if the protocol names one.
@@ -142,6 +156,7 @@ impl Client {
             rules,
             gap,
             target: NodeId((me.0 - names.servers) % names.servers),
+            search: None,
             next_number: 1,
             current: None,
             calls: Chunks::new(),
@@ -256,22 +271,30 @@ impl Client {
         if number < current.first_number || number > current.number {
             return;
         }
+        self.search = match answer {
+            Answer::Redirect(Some(_)) => {
+                self.search.or(Some(Search { since: when.0, turn: asked }))
+            }
+            Answer::Redirect(None) | Answer::AskOwner(_) => self.search,
+            Answer::Done(_) | Answer::Refused(_) => None,
+        };
         match answer {
             Answer::Done(out) => {
                 self.switch_server(from);
                 self.end(Ending::Done(out, when.0, when.1), when, effects);
             }
             Answer::Refused(why) => self.end(Ending::Refused(why, when.0), when, effects),
-            Answer::Redirect(_) if number != current.number || from != asked => {}
-            Answer::Redirect(Some(to))
+            Answer::Redirect(_) | Answer::AskOwner(_)
+                if number != current.number || from != asked => {}
+            Answer::Redirect(Some(to)) | Answer::AskOwner(to)
                 if to != from && current.redirections < self.names.servers =>
             {
                 current.redirections += 1;
                 self.switch_server(to);
                 self.send(when, effects);
             }
-            Answer::Redirect(_) => {
-                self.switch_server(self.after(from));
+            Answer::Redirect(_) | Answer::AskOwner(_) => {
+                self.turn_to_next(when.0);
                 effects.push(ClientEffect::CancelTimer(TIMEOUT));
                 effects.push(ClientEffect::SetTimer(BACKOFF, self.rules.backoff));
             }
@@ -287,7 +310,7 @@ impl Client {
         }
         current.redirections = 0;
         if timer == TIMEOUT {
-            self.switch_server(self.after(self.server()));
+            self.turn_to_next(when.0);
         }
         self.send(when, effects);
     }
@@ -450,7 +473,13 @@ impl Client {
         }
     }
 
-    fn after(&self, server: NodeId) -> NodeId {
-        NodeId((server.0 + 1) % self.names.servers)
+    /// Leaves a server that has failed for the next one. After the time of [`TRUST`], redirections no
+    /// longer move the client's place in that order, so every server gets its turn.
+    fn turn_to_next(&mut self, now: Time) {
+        let lasting = self.search.filter(|search| now >= search.since + TRUST);
+        let last = lasting.map_or(self.server(), |search| search.turn);
+        let turn = NodeId((last.0 + 1) % self.names.servers);
+        self.search = self.search.map(|search| Search { turn, ..search });
+        self.switch_server(turn);
     }
 }

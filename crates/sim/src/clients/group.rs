@@ -190,6 +190,7 @@ impl<S: Service> Clients<S> {
             Answer::Done(out) => (Answer::Done(S::print_out(&out).into()), Some(out)),
             Answer::Redirect(to) => (Answer::Redirect(to), None),
             Answer::Refused(why) => (Answer::Refused(why), None),
+            Answer::AskOwner(to) => (Answer::AskOwner(to), None),
         };
         let (asked, has_result) = (caller.client.pending_call(), out.is_some());
         let ended = caller.client.ended();
@@ -361,7 +362,9 @@ pub fn reply_view<O>(
 ) -> MessageView {
     let (refusal, summary) = match answer {
         Answer::Done(out) => (false, print_out(out)),
-        Answer::Redirect(Some(to)) => (true, format!("ask {}", names.name(*to))),
+        Answer::Redirect(Some(to)) | Answer::AskOwner(to) => {
+            (true, format!("ask {}", names.name(*to)))
+        }
         Answer::Redirect(None) => (true, "ask another server".to_string()),
         Answer::Refused(why) => (true, (*why).to_string()),
     };

@@ -310,6 +310,11 @@ pub trait Session {
         false
     }
 
+    /// See [`Protocol::unrecovered`](super::protocol::Protocol::unrecovered).
+    fn unrecovered(&self) -> Option<String> {
+        None
+    }
+
     /// See [`Protocol::position`](super::protocol::Protocol::position).
     fn position(&self, _server: NodeId) -> Option<u64> {
         None

@@ -808,6 +808,10 @@ impl Session for Run {
         self.live.engine.is_beyond_repair(&self.live.world.core.up, self.names())
     }
 
+    fn unrecovered(&self) -> Option<String> {
+        self.live.engine.unrecovered(&self.live.world.core.up, self.names())
+    }
+
     fn position(&self, server: NodeId) -> Option<u64> {
         self.live.engine.position(&self.live.world.core.up, self.names(), server)
     }

@@ -20,7 +20,7 @@ pub const INFO: Info = Info {
     summary: "Followers copy a leader's log. A record commits when all in-sync replicas have it, and \
               only they may become the leader.",
     reference: "Apache Kafka, Design: Replication; KIP-101, KIP-279, KIP-966",
-    revision: 2,
+    revision: 3,
     servers: Count { default: 6, min: 4, max: 8 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,

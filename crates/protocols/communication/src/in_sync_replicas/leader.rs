@@ -7,6 +7,7 @@ use super::leadership::{Follower, Leader};
 use super::log::Entry;
 use super::message::{Fetch, Metadata, Msg};
 use super::{Acks, CONSUMER, InSyncReplicas, PRODUCER};
+use interleave_blocks::pacing;
 use interleave_model::types::NodeId;
 use interleave_model::view::Value;
 use interleave_sim::protocol::Cx;
@@ -131,7 +132,9 @@ impl InSyncReplicas {
             let from = fetch.end.offset;
             let has_news = from < end || node != CONSUMER && fetch.watermark < watermark;
             if has_news {
-                let entries = log.entries().range(from, end.min(from + FETCH_MAX));
+                // An answer that outlasts `retry` would be asked for and sent again.
+                let most = FETCH_MAX.min(pacing::fitting(node, self.retry_us / 2, cx));
+                let entries = log.entries().range(from, end.min(from + most));
                 cx.send(
                     node,
                     Msg::Records { fetch, entries: entries.cloned().collect(), watermark },

@@ -13,7 +13,7 @@ pub(super) static INFO: Info = Info {
     title: "Ben-Or and FLP",
     summary: "A scheduler keeps a deterministic protocol undecided although it delivers every message. With coins, the protocol decides.",
     reference: "Ben-Or 1983; Fischer, Lynch and Paterson 1985",
-    revision: 2,
+    revision: 3,
     servers: Count { default: 4, min: 3, max: 8 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,

@@ -6,7 +6,7 @@ use super::info::Note;
 use super::ledger::{Proposal, Slot};
 use super::state::State;
 use super::{Chosen, Heartbeat, Learn, Msg, MultiPaxos};
-use interleave_blocks::pacing::{FEW, PIECE};
+use interleave_blocks::pacing::{self, FEW, PIECE};
 use interleave_blocks::sessions::Command;
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::Cx;
@@ -15,7 +15,11 @@ impl MultiPaxos {
     /// The leader sends a heartbeat with the last slot up to which everything is chosen.
     pub(super) fn announce(&self, state: &State, cx: &mut Cx<'_, MultiPaxos>) {
         let heartbeat = Heartbeat { ballot: state.promised, chosen: state.chosen };
-        cx.broadcast(&Msg::Heartbeat(heartbeat));
+        for to in cx.others() {
+            if !pacing::is_jammed(to, cx) {
+                cx.send(to, Msg::Heartbeat(heartbeat.clone()));
+            }
+        }
     }
 
     /// Records that `from` leads the promised ballot: only its leader sends messages of phase 2.
@@ -89,6 +93,11 @@ impl MultiPaxos {
         }
     }
 
+    /// The most proposals that a server can receive between two heartbeats without timing out.
+    pub(super) fn fitting(&self, to: NodeId, cx: &Cx<'_, MultiPaxos>) -> u64 {
+        pacing::fitting(to, self.election.0.saturating_sub(self.heartbeat_us), cx)
+    }
+
     /// Answers a server that misses slots with a batch of those that are known to be chosen.
     pub(super) fn on_learn(
         &self,
@@ -100,7 +109,7 @@ impl MultiPaxos {
         let (first, chosen) = (learn.first, state.chosen);
         let is_far_behind = chosen >= first.saturating_add(PIECE);
         let batch = if is_far_behind { self.batch.max(PIECE) } else { self.batch };
-        let last = chosen.min(first.saturating_add(batch - 1));
+        let last = chosen.min(first.saturating_add(batch.min(self.fitting(from, cx)) - 1));
         let proposals: Rc<[Proposal]> =
             state.learned.range(first, last).flatten().cloned().collect();
         if !proposals.is_empty() {
@@ -116,7 +125,11 @@ impl MultiPaxos {
         reply: &Chosen,
         cx: &mut Cx<'_, MultiPaxos>,
     ) {
-        let before = state.chosen;
+        let (before, count) = (state.chosen, reply.proposals.len() as u64);
+        // A batch that was cut short has come over a slow link, in place of a heartbeat.
+        if state.leader == Some(from) && count < self.batch && reply.first + count <= reply.chosen {
+            self.reset_election_timer(cx);
+        }
         for (proposal, slot) in reply.proposals.iter().zip(reply.first..) {
             if state.learned.get(slot).is_none() {
                 state.learned.set(slot, proposal.clone());

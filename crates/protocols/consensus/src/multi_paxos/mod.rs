@@ -51,6 +51,7 @@
 //!   servers would choose the whole log again. It learns the later ones again from its leader.
 //! - An acceptor does not answer a candidate that is far behind with a promise, which would have to
 //!   report all that the candidate lacks. It sends the chosen values in batches instead.
+//! - On a slow link, a promise comes in pieces. The candidate repeats its Prepare for the later slots.
 //! - A learner learns only from the leader what is chosen, and only up to the first gap. It does not
 //!   need to ask for slots that it has accepted in the leader's own ballot.
 //! - A lost Prepare is not resent in the same ballot: the next election timeout is the retry. An
@@ -191,6 +192,8 @@ pub struct Promise {
     pub ballot: Ballot,
     /// The proposals that the acceptor has accepted, from the candidate's first slot on.
     pub accepted: Rc<[(Slot, Proposal)]>,
+    /// If a slow link has no room for all of them: the slot from which the candidate must ask again.
+    pub rest: Option<Slot>,
 }
 
 /// Phase 2a: the leader proposes a value in a slot.

@@ -9,7 +9,7 @@ use super::state::{Role, State};
 use super::{Learn, Msg, MultiPaxos, Nack, Prepare, Promise, Timer};
 use interleave_blocks::ballot::Ballot;
 use interleave_blocks::pacing::PIECE;
-use interleave_blocks::quorum::bit;
+use interleave_blocks::quorum::{bit, nodes};
 use interleave_blocks::sessions::Command;
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::Cx;
@@ -95,10 +95,13 @@ impl MultiPaxos {
         }
         self.reset_election_timer(cx);
         let slots = state.accepted.range(first, Slot::MAX).zip(first..);
-        let accepted: Rc<[_]> = slots.filter_map(|(p, slot)| Some((slot, p.clone()?))).collect();
+        let mut all = slots.filter_map(|(p, slot)| Some((slot, p.clone()?)));
+        let fitting = usize::try_from(self.fitting(from, cx)).unwrap_or(usize::MAX);
+        let accepted: Rc<[_]> = all.by_ref().take(fitting).collect();
+        let rest = all.next().map(|(slot, _)| slot);
         let count = accepted.len() as u64;
         cx.report(Note::Promised, || [ballot.into(), from.into(), count.into()]);
-        cx.send(from, Msg::Promise(Promise { ballot, accepted }));
+        cx.send(from, Msg::Promise(Promise { ballot, accepted, rest }));
     }
 
     /// Refuses a request whose ballot is lower than the promised one, and tells its proposer the
@@ -131,8 +134,6 @@ impl MultiPaxos {
             cx.report(Note::LatePromiseIgnored, || [from.into()]);
             return;
         }
-        // One bit for each acceptor: a duplicate promise counts once.
-        state.promises |= bit(from);
         for (slot, proposal) in promise.accepted.iter() {
             let Some(place) = slot.checked_sub(state.first) else { continue };
             let place = place as usize;
@@ -143,6 +144,18 @@ impl MultiPaxos {
             if highest.as_ref().is_none_or(|known| known.ballot < proposal.ballot) {
                 *highest = Some(proposal.clone());
             }
+        }
+        match promise.rest {
+            // One bit for each acceptor: a duplicate promise counts once.
+            None => state.promises |= bit(from),
+            Some(first) if state.promises & bit(from) == 0 => {
+                // Acceptors that have reported everything are asked too, so that they keep waiting.
+                for to in nodes((state.promises | bit(from)) & !bit(state.me)) {
+                    cx.send(to, Msg::Prepare(Prepare { ballot: promise.ballot, first }));
+                }
+                self.reset_election_timer(cx);
+            }
+            Some(_) => {}
         }
         self.count_promises(state, cx);
     }

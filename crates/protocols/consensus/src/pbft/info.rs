@@ -11,7 +11,7 @@ pub(super) static INFO: Info = Info {
     title: "PBFT",
     summary: "3f + 1 replicas agree, although f of them lie. One more node is the clients' proxy.",
     reference: "Castro and Liskov, Practical Byzantine Fault Tolerance, OSDI 1999",
-    revision: 4,
+    revision: 5,
     // Three to ten replicas, and the proxy.
     servers: Count { default: 5, min: 4, max: 11 },
     clients: Count { default: 1, min: 0, max: 8 },

@@ -5,7 +5,7 @@ use super::notes::Note;
 use super::snapshot::GRACE;
 use super::state::{Denial, Peer, Role, State};
 use super::{AppendEntries, AppendEntriesReply, AppendOutcome, Msg, Raft, Timer};
-use interleave_blocks::pacing::{FEW, PIECE};
+use interleave_blocks::pacing::{self, FEW, PIECE};
 use interleave_blocks::quorum::bit;
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::Cx;
@@ -42,6 +42,9 @@ impl Raft {
         let (mut slice, recipients) = (None, self.recipients(state));
         for to in cx.others().filter(|&to| recipients & bit(to) != 0) {
             let Peer { next_index, probing, .. } = state.peers[to.index()];
+            if pacing::is_jammed(to, cx) {
+                continue;
+            }
             if next_index <= state.log.snapshot_index() {
                 self.repeat_snapshot(state, to, cx);
             } else if probing
@@ -66,6 +69,11 @@ impl Raft {
         }
     }
 
+    /// The most entries or rows that a follower can receive between two heartbeats without timing out.
+    pub(super) fn fitting(&self, to: NodeId, cx: &Cx<'_, Raft>) -> u64 {
+        pacing::fitting(to, self.election.0.saturating_sub(self.heartbeat_us), cx)
+    }
+
     /// Sends one AppendEntries. Followers that need the same entries share them through `slice`.
     fn send_append_entries(
         &self,
@@ -81,6 +89,8 @@ impl Raft {
         let next_index = state.peers[to.index()].next_index;
         let entries = match slice {
             _ if next_index > log.last_index() || !has_room(state, to) => None,
+            Some((first, None)) if *first == next_index => None,
+            _ if self.fitting(to, cx) < self.batch => log.slice(next_index, self.fitting(to, cx)),
             Some((first, entries)) if *first == next_index => entries.clone(),
             _ => slice.insert((next_index, log.slice(next_index, self.batch))).1.clone(),
         };

@@ -66,14 +66,15 @@ impl Raft {
         cx: &mut Cx<'_, Raft>,
     ) {
         let rows = state.log.snapshot().map_or(0, |snapshot| rows(snapshot));
-        send_chunk(state, to, offset.min(rows)..rows.min(offset + PIECE), cx);
+        let end = offset + PIECE.min(self.fitting(to, cx));
+        send_chunk(state, to, offset.min(rows)..end.min(rows), cx);
     }
 
     /// A heartbeat repeats a small snapshot. For a large one it sends an empty chunk, whose answer shows
     /// whether the last chunk has arrived.
     pub(super) fn repeat_snapshot(&self, state: &mut State, to: NodeId, cx: &mut Cx<'_, Raft>) {
-        let sent = state.peers[to.index()].sent_rows;
-        match state.log.snapshot().is_some_and(|snapshot| rows(snapshot) > FEW) {
+        let (sent, few) = (state.peers[to.index()].sent_rows, FEW.min(self.fitting(to, cx)));
+        match state.log.snapshot().is_some_and(|snapshot| rows(snapshot) > few) {
             true => send_chunk(state, to, sent..sent, cx),
             false => self.send_snapshot(state, to, 0, cx),
         }

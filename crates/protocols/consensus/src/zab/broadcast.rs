@@ -7,7 +7,7 @@ use super::history::{History, Transaction, Zxid};
 use super::info::Note;
 use super::state::{Leader, Link, Phase, Role, State, Step};
 use super::{Msg, Zab};
-use interleave_blocks::pacing::FEW;
+use interleave_blocks::pacing::{FEW, is_jammed};
 use interleave_blocks::quorum::bit;
 use interleave_blocks::sessions::redirect;
 use interleave_model::spec::KeyValueOp;
@@ -116,7 +116,10 @@ impl Zab {
                 let stored = Zxid { counter, ..last };
                 repeat_proposals((follower, link), &state.history, stored, cx);
             }
-            cx.send(follower, Msg::Ping { committed: Zxid { counter: leader.committed, ..last } });
+            if !is_jammed(follower, cx) {
+                let committed = Zxid { counter: leader.committed, ..last };
+                cx.send(follower, Msg::Ping { committed });
+            }
         }
         self.reset_heartbeat(cx);
     }

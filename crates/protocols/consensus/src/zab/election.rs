@@ -9,6 +9,7 @@ use super::history::{History, Zxid};
 use super::info::Note;
 use super::state::{Candidate, Election, Follower, Phase, Role, Stance, State, Step};
 use super::{Msg, Timer, Vote, Zab};
+use interleave_blocks::pacing::is_jammed;
 use interleave_blocks::quorum::bit;
 use interleave_model::types::NodeId;
 use interleave_sim::protocol::Cx;
@@ -46,8 +47,18 @@ impl Zab {
     }
 
     /// Sends the server's vote to all others, and again after a heartbeat.
-    pub(super) fn announce_vote(&self, state: &State, cx: &mut Cx<'_, Zab>) {
+    fn announce_vote(&self, state: &State, cx: &mut Cx<'_, Zab>) {
         cx.broadcast(&vote_of(state));
+        self.reset_heartbeat(cx);
+    }
+
+    /// Sends the vote again, except over links that are still busy.
+    pub(super) fn repeat_vote(&self, state: &State, cx: &mut Cx<'_, Zab>) {
+        for to in cx.others() {
+            if !is_jammed(to, cx) {
+                cx.send(to, vote_of(state));
+            }
+        }
         self.reset_heartbeat(cx);
     }
 
@@ -64,6 +75,7 @@ impl Zab {
             (Role::Looking(_), Stance::Leading) => return self.follow(state, from, cx),
             (Role::Looking(election), _) if round >= state.round => election,
             // The sender has missed this round, or its end.
+            (_, Stance::Looking) if is_jammed(from, cx) => return,
             (_, Stance::Looking) => return cx.send(from, vote_of(state)),
             _ => return,
         };

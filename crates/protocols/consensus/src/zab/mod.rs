@@ -37,7 +37,7 @@
 //!   majority confirms this. Safety never depends on the election.
 //! - The paper sends whole histories. Here, as in ZooKeeper, only what the receiver lacks travels, and a
 //!   follower that is far behind gets that in pieces. ZooKeeper's leader gives up if a follower has a
-//!   later history.
+//!   later history; here it does so only if the link is too slow for that history.
 //! - A leader gives up if a follower has promised a later epoch, so that this follower can join.
 //! - Reads are transactions too, so the service is linearizable. ZooKeeper answers reads at any
 //!   server, and they may be stale. Followers redirect clients instead of forwarding requests.
@@ -50,6 +50,7 @@
 
 use std::rc::Rc;
 
+use interleave_blocks::pacing::is_jammed;
 use interleave_blocks::quorum::majority;
 use interleave_blocks::warnings;
 use interleave_model::spec::{KeyValue, KeyValueOp};
@@ -195,7 +196,8 @@ pub struct AckEpoch {
     pub current_epoch: u64,
     /// The follower's history.
     pub history: History,
-    /// The transactions up to this zxid do not travel, because the leader has them.
+    /// The transactions up to this zxid do not travel, because the leader has them or the link is too
+    /// slow for them.
     pub known: Zxid,
     /// The end of what the follower has, with the pieces that the leader has sent so far.
     pub received: Zxid,
@@ -288,7 +290,8 @@ impl Protocol for Zab {
             Timer::Election => self.on_election_timeout(state, cx),
             Timer::Heartbeat => match state.role {
                 Role::Looking(Election { is_finalizing: true, .. }) => {}
-                Role::Looking(_) => self.announce_vote(state, cx),
+                Role::Looking(_) => self.repeat_vote(state, cx),
+                Role::Following(ref it) if is_jammed(it.leader, cx) => self.reset_heartbeat(cx),
                 Role::Following(_) => self.answer_leader(state, cx),
                 Role::Leading(_) => self.send_heartbeats(state, cx),
             },

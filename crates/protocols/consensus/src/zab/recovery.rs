@@ -11,10 +11,11 @@ use super::history::{History, Zxid};
 use super::info::Note;
 use super::state::{Leader, Link, Phase, Role, State, Step};
 use super::{AckEpoch, Msg, Timer, Zab};
-use interleave_blocks::pacing::FEW;
+use interleave_blocks::pacing::{self, FEW, is_jammed};
 use interleave_blocks::quorum::{bit, nodes};
 use interleave_blocks::sessions::Requests;
 use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::Cx;
 
 /// The leader's steps.
@@ -60,6 +61,7 @@ impl Zab {
             }
             Role::Leading(leader) => match leader.epoch {
                 Some(epoch) if accepted_epoch > epoch => self.look(state, cx),
+                Some(_) if is_jammed(from, cx) => {}
                 Some(epoch) => cx.send(from, Msg::NewEpoch { epoch, last: state.history.last() }),
                 None => {
                     leader.infos.insert(from, accepted_epoch);
@@ -94,7 +96,7 @@ impl Zab {
         ack: AckEpoch,
         cx: &mut Cx<'_, Zab>,
     ) {
-        let AckEpoch { epoch, is_promise, current_epoch, history, received, .. } = ack;
+        let AckEpoch { epoch, is_promise, current_epoch, history, known, received } = ack;
         let Role::Leading(leader) = &mut state.role else { return };
         if leader.epoch != Some(epoch) {
             return;
@@ -105,7 +107,7 @@ impl Zab {
             if is_next {
                 link.pieces.confirm(cx.monotonic());
             }
-            send_history((from, link), (epoch, &state.history), received, cx);
+            self.send_history((from, link), (epoch, &state.history), received, cx);
             if is_next && leader.phase == Phase::Synchronization {
                 self.reset_timeout(cx);
             }
@@ -117,6 +119,10 @@ impl Zab {
             leader.promises |= bit(from);
             let (rank, best) = (self.rank(from, current_epoch, &history), leader.latest.0);
             if (rank.epoch, rank.zxid) > (best.epoch, best.zxid) {
+                // As in ZooKeeper, the next election is left to find a history that has not travelled.
+                if known > state.history.last() {
+                    return self.look(state, cx);
+                }
                 leader.latest = (rank, history);
             }
             self.select_history(state, cx);
@@ -135,7 +141,7 @@ impl Zab {
         leader.phase = Phase::Synchronization;
         for (&follower, &received) in &leader.waiting {
             let link = leader.links.entry(follower).or_default();
-            send_history((follower, link), (epoch, &history), received, cx);
+            self.send_history((follower, link), (epoch, &history), received, cx);
         }
 
         (state.current_epoch, state.history, state.on_disk) = (epoch, history, None);
@@ -185,22 +191,29 @@ impl Zab {
         self.reset_timeout(cx);
         self.reset_heartbeat(cx);
     }
-}
 
-/// Sends a follower what it lacks of a history, or the next piece of that. The last piece needs to reach only
-/// the beginning of the epoch, because the follower gets the rest as proposals.
-fn send_history(
-    (follower, link): (NodeId, &mut Link),
-    (epoch, whole): (u64, &History),
-    known: Zxid,
-    cx: &mut Cx<'_, Zab>,
-) {
-    let shared = whole.count_to(known);
-    // Unlike proposals, this is a single message, and the follower's timeout runs until all of it has come.
-    let history = whole.prefix(shared + link.pieces.size() / 2);
-    if history.len() - shared <= FEW || link.takes_piece(known, history.last()) {
-        let is_partial = history.len() < whole.count_to(Zxid { epoch, counter: 0 });
-        cx.send(follower, Msg::NewLeader { epoch, history, known, is_partial });
+    /// Sends a follower what it lacks of a history, or the next piece of that. The last piece needs to reach only
+    /// the beginning of the epoch, because the follower gets the rest as proposals.
+    fn send_history(
+        &self,
+        (follower, link): (NodeId, &mut Link),
+        (epoch, whole): (u64, &History),
+        known: Zxid,
+        cx: &mut Cx<'_, Zab>,
+    ) {
+        let (shared, fitting) = (whole.count_to(known), self.fitting(follower, cx));
+        // Unlike proposals, this is a single message, and the follower's timeout runs until all of it has come.
+        let history = whole.prefix(shared + fitting.min(link.pieces.size() / 2));
+        let is_cheap = history.len() - shared <= FEW.min(fitting / 2);
+        if is_cheap || link.takes_piece(known, history.last()) {
+            let is_partial = history.len() < whole.count_to(Zxid { epoch, counter: 0 });
+            cx.send(follower, Msg::NewLeader { epoch, history, known, is_partial });
+        }
+    }
+
+    /// The most transactions in a message. Its receiver's timeout must also cover the question for it.
+    fn fitting(&self, to: NodeId, cx: &Cx<'_, Zab>) -> u64 {
+        pacing::fitting(to, self.timeout_us / 2, cx)
     }
 }
 
@@ -233,7 +246,7 @@ impl Zab {
         &self,
         state: &mut State,
         from: NodeId,
-        (epoch, known): (u64, Zxid),
+        (epoch, last): (u64, Zxid),
         cx: &mut Cx<'_, Zab>,
     ) {
         let Role::Following(follower) = &mut state.role else { return };
@@ -246,7 +259,11 @@ impl Zab {
             cx.report(Note::EpochPromised, || [epoch.into(), from.into()]);
         }
         state.accepted_epoch = epoch;
-        follower.step = Step::Promised { is_promise, known, received: state.history.last() };
+        let own = state.history.last();
+        let fits = state.history.len() - state.history.count_to(last) <= self.fitting(from, cx);
+        let fetched = state.fetched.filter(|(of, _)| *of == epoch).map(|(_, end)| end);
+        let (known, received) = (if fits { last } else { own }, fetched.unwrap_or(own));
+        follower.step = Step::Promised { is_promise, known, received };
         self.reset_timeout(cx);
         self.answer_leader(state, cx);
     }
@@ -270,6 +287,7 @@ impl Zab {
                 && history.last() > *received
             {
                 *received = history.last();
+                state.fetched = Unhashed(Some((epoch, *received)));
                 self.reset_timeout(cx);
                 self.answer_leader(state, cx);
             }
@@ -282,7 +300,7 @@ impl Zab {
             history.after(own.last()).for_each(|transaction| own.0.push(transaction.clone()));
             history = own;
         }
-        follower.step = Step::Writing(history);
+        (follower.step, state.fetched) = (Step::Writing(history), Unhashed(None));
         self.reset_timeout(cx);
 
         if self.flaws.epoch_before_history {

@@ -33,6 +33,9 @@ pub struct State {
     pub(super) delivered: u64,
     /// The store and the sessions after these transactions.
     pub(super) machine: Rc<Machine>,
+    /// The epoch and the end of the pieces of a leader's history that it has in memory. They outlast a
+    /// timeout, so that a long transfer goes on where it has stopped.
+    pub(super) fetched: Unhashed<Option<(u64, Zxid)>>,
     /// How many transactions it had delivered before a crash, for pictures.
     pub(super) recalled: Unhashed<u64>,
     /// The transactions that it gave up when it last adopted a history, for pictures.
@@ -173,6 +176,7 @@ impl State {
             role: Role::Looking(Election::default()),
             delivered: 0,
             machine: Rc::default(),
+            fetched: Unhashed(None),
             recalled: Unhashed(0),
             discarded: Unhashed(Rc::default()),
         }

@@ -13,7 +13,7 @@ pub(super) const INFO: Info = Info {
     title: "Consistent hashing",
     summary: "Servers join and leave a store, and only a fair share of the keys has to move.",
     reference: "Karger et al., STOC 1997; DeCandia et al., Dynamo, SOSP 2007",
-    revision: 3,
+    revision: 4,
     servers: Count { default: 5, min: 1, max: 64 },
     clients: Count { default: 1, min: 0, max: 8 },
     params: Param::INFOS,

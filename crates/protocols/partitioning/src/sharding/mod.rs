@@ -278,7 +278,7 @@ impl Protocol for Sharding {
     fn on_request(&self, state: &mut State, request: Request<RecordsOp>, cx: &mut Cx<'_>) {
         match state {
             State::Router(router) => self.accept(router, request, cx),
-            _ => cx.reply(request.client, request.number, Answer::Redirect(Some(ROUTER))),
+            _ => cx.reply(request.client, request.number, Answer::AskOwner(ROUTER)),
         }
     }
 

@@ -13,7 +13,7 @@ pub(super) static INFO: Info = Info {
     summary: "Each device edits its own copy of a document at any time, and all copies become equal.",
     reference: "Shapiro et al., A comprehensive study of Convergent and Commutative Replicated Data Types, \
                 2011",
-    revision: 2,
+    revision: 3,
     servers: Count { default: 3, min: 2, max: 9 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,

@@ -307,11 +307,13 @@ impl Protocol for Crdt {
 }
 
 impl Crdt {
-    /// Sends a copy to the next replica in turn, once there is something to tell.
+    /// Sends a copy to the next replica in turn, once there is something to tell and the last copy
+    /// has left.
     fn send_copy(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         let peer = NodeId(state.next_peer % self.replicas);
         state.next_peer = state.next_peer % self.replicas + 1;
-        if peer != state.me && state.document.updates.iter().any(|count| *count > 0) {
+        let has_news = state.document.updates.iter().any(|count| *count > 0);
+        if peer != state.me && has_news && !cx.is_congested(peer) {
             cx.send(peer, Msg::Copy(state.document.clone()));
         }
         cx.set_timer(Timer::Sync, self.every, self.every);
@@ -319,7 +321,7 @@ impl Crdt {
 
     /// Sends the updates again that have no receipt.
     fn send_again(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        for (to, packet) in state.channels.again() {
+        for (to, packet) in state.channels.again(|to| cx.is_congested(to)) {
             cx.send(to, Msg::Update(packet));
         }
         state.channels.keep_sending(Timer::Again, AGAIN_US, cx);

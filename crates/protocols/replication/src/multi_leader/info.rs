@@ -15,7 +15,7 @@ pub(super) static INFO: Info = Info {
     title: "Several leaders",
     summary: "Several sites accept edits of the same list. Four strategies resolve the conflicts.",
     reference: "Kleppmann, Designing Data-Intensive Applications, 2017, chapter 5",
-    revision: 2,
+    revision: 3,
     servers: Count { default: 2, min: 2, max: 5 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,

@@ -263,13 +263,13 @@ impl Protocol for MultiLeader {
             Timer::Sync => {
                 let peer = NodeId(state.next_peer % self.sites);
                 state.next_peer = state.next_peer % self.sites + 1;
-                if peer != state.me && state.lists != Lists::default() {
+                if peer != state.me && state.lists != Lists::default() && !cx.is_congested(peer) {
                     cx.send(peer, Msg::Lists(Rc::new(state.lists.clone())));
                 }
                 cx.set_timer(Timer::Sync, self.every, self.every);
             }
             Timer::Again => {
-                for (to, packet) in state.channels.again() {
+                for (to, packet) in state.channels.again(|to| cx.is_congested(to)) {
                     cx.send(to, Msg::Edit(packet));
                 }
                 state.channels.keep_sending(Timer::Again, AGAIN_US, cx);

@@ -1,7 +1,7 @@
 //! Failover: a replica becomes the primary of a new epoch.
 
 use super::info::Note;
-use super::log::{BATCH, Position};
+use super::log::Position;
 use super::state::{Role, State};
 use super::{More, Msg, PrimaryReplica, Timer};
 use interleave_blocks::quorum::{bit, majority};
@@ -76,13 +76,18 @@ impl PrimaryReplica {
             return cx.send(from, Msg::Outdated { epoch: state.epoch });
         }
         self.follow(state, epoch, cx);
-        self.be_patient(state, cx);
         let more = (state.log.position() > position).then(|| {
             let known = state.log.common(&[position]);
-            let is_partial = known == position.1 && known + BATCH < state.log.len();
-            let log = if is_partial { state.log.prefix(known + BATCH) } else { state.log.clone() };
+            let end = known + self.batch(from, cx);
+            let is_partial = known == position.1 && end < state.log.len();
+            let log = if is_partial { state.log.prefix(end) } else { state.log.clone() };
             More { log, known, is_partial }
         });
+        // A log that has diverged cannot travel in pieces, so its owner becomes the candidate instead.
+        if more.as_ref().is_some_and(|it| it.log.len() - it.known > self.fitting(from, cx)) {
+            return self.take_over(state, cx);
+        }
+        self.be_patient(state, cx);
         cx.report(Note::Agreed, || [from.into(), epoch.into()]);
         cx.send(from, Msg::Agree { epoch, more });
     }

@@ -14,7 +14,7 @@ pub(super) static INFO: Info = Info {
     title: "Primary and replicas",
     summary: "One server accepts all writes, and the others copy them, sooner or later.",
     reference: "Kleppmann, Designing Data-Intensive Applications, 2017, chapter 5",
-    revision: 3,
+    revision: 4,
     servers: Count { default: 3, min: 2, max: 9 },
     clients: Count { default: 2, min: 0, max: 8 },
     params: Param::INFOS,

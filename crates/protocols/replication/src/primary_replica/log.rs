@@ -58,11 +58,6 @@ impl Log {
         self.0.range(after.min(upto), upto.min(self.len()))
     }
 
-    /// The next entries after number `after`, for a message.
-    pub fn batch(&self, after: u64) -> Rc<[Entry]> {
-        self.range(after, after.saturating_add(BATCH).min(self.len())).cloned().collect()
-    }
-
     /// Adds an entry at the end.
     pub fn push(&mut self, entry: Entry) {
         self.0.push(entry);

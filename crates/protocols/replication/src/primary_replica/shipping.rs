@@ -6,7 +6,7 @@ use super::info::Note;
 use super::log::{BATCH, Entry, Position};
 use super::state::{Batch, Peer, Role, State};
 use super::{Msg, PrimaryReplica, Ship, Timer};
-use interleave_blocks::pacing::FEW;
+use interleave_blocks::pacing::{self, FEW};
 use interleave_blocks::quorum::replicated_index;
 use interleave_blocks::sessions::Command;
 use interleave_model::types::NodeId;
@@ -42,7 +42,10 @@ impl PrimaryReplica {
         let peer = &mut state.peers[to.index()];
         let after = peer.sent.min(state.log.len());
         match &mut peer.batch {
-            None => Self::ship_entries(state, to, after, state.log.batch(after), cx),
+            None => {
+                let entries = state.log.range(after, after + self.batch(to, cx)).cloned().collect();
+                Self::ship_entries(state, to, after, entries, cx);
+            }
             Some(batch) if batch.heartbeat_at <= cx.monotonic() => {
                 batch.heartbeat_at = cx.monotonic() + self.heartbeat_us;
                 Self::ship_entries(state, to, after, [].into(), cx);
@@ -56,15 +59,24 @@ impl PrimaryReplica {
     fn catch_up(&self, state: &mut State, to: NodeId, cx: &mut Cx<'_, Self>) {
         let (peer, log) = (&mut state.peers[to.index()], state.log.len());
         let (after, last) = (peer.sent, peer.batch.take());
-        if log <= after + FEW {
+        if log <= after + FEW.min(self.batch(to, cx)) {
             return self.ship(state, to, cx);
         }
-        let upto = after + BATCH + last.map_or(0, |batch| log - batch.log);
+        let upto = after + self.batch(to, cx) + last.map_or(0, |batch| log - batch.log);
         // After the last of several batches, new writes follow at once again.
         if upto < log || last.is_none() {
             peer.batch = Some(Batch { log, heartbeat_at: cx.monotonic() + self.heartbeat_us });
         }
         Self::ship_entries(state, to, after, state.log.range(after, upto).cloned().collect(), cx);
+    }
+
+    /// The most entries that a server can receive between two heartbeats without losing patience.
+    pub(super) fn fitting(&self, to: NodeId, cx: &Cx<'_, Self>) -> u64 {
+        pacing::fitting(to, self.patience.0.saturating_sub(self.heartbeat_us), cx)
+    }
+
+    pub(super) fn batch(&self, to: NodeId, cx: &Cx<'_, Self>) -> u64 {
+        BATCH.min(self.fitting(to, cx))
     }
 
     fn ship_entries(

@@ -11,7 +11,7 @@ pub(super) static INFO: Info = Info {
     title: "Ordered broadcast",
     summary: "Each message goes to all processes. How much do they agree on the order?",
     reference: "Birman, Schiper and Stephenson 1991",
-    revision: 2,
+    revision: 3,
     servers: Count { default: 3, min: 2, max: 9 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,

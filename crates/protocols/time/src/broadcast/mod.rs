@@ -275,7 +275,7 @@ impl Protocol for Broadcast {
                 self.wait_to_say(cx);
             }
             Timer::Again => {
-                for (to, packet) in state.channels.again() {
+                for (to, packet) in state.channels.again(|to| cx.is_congested(to)) {
                     cx.send(to, Msg::Envelope(packet));
                 }
             }

@@ -15,7 +15,7 @@ pub(super) static INFO: Info = Info {
     title: "Chandy–Lamport snapshots",
     summary: "Markers record a consistent state of a bank, including the money in flight, without stopping it.",
     reference: "Chandy and Lamport 1985",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 3, min: 2, max: 8 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,

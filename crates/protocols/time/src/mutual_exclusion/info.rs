@@ -16,7 +16,7 @@ pub(super) static INFO: Info = Info {
     title: "Mutual exclusion",
     summary: "Processes take turns with a shared resource, in the order of their requests.",
     reference: "Lamport 1978, Ordering the Events Totally",
-    revision: 2,
+    revision: 3,
     servers: Count { default: 3, min: 2, max: 9 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,

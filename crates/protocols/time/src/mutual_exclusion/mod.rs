@@ -228,7 +228,7 @@ impl Protocol for MutualExclusion {
             Timer::Want => self.request(state, cx),
             Timer::Hold => self.release(state, cx),
             Timer::Again => {
-                for (to, packet) in state.channels.again() {
+                for (to, packet) in state.channels.again(|to| cx.is_congested(to)) {
                     cx.send(to, Msg::Stamped(packet));
                 }
             }

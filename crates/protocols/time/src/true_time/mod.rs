@@ -150,7 +150,7 @@ impl Protocol for TrueTime {
         let owner = self.owner(key_of(&request.op));
         let is_read = matches!(request.op, KeyValueOp::Get(_));
         if state.me != owner && (state.me == MASTER || !is_read) {
-            return cx.reply(request.client, request.number, Answer::Redirect(Some(owner)));
+            return cx.reply(request.client, request.number, Answer::AskOwner(owner));
         }
         self.admit(state, request, cx);
         self.proceed(state, cx);

@@ -25,7 +25,7 @@ impl AtomicCommit {
         if let BankOp::Balance(account) = request.op {
             let owner = home(account, self.servers);
             if owner != state.me {
-                return cx.reply(client, number, Answer::Redirect(Some(owner)));
+                return cx.reply(client, number, Answer::AskOwner(owner));
             }
             state.readers.retain(|reader| reader.client != client || reader.number >= number);
             if !state.readers.iter().any(|reader| reader.client == client) {
@@ -38,7 +38,7 @@ impl AtomicCommit {
         }
         let any = self.variant == Variant::Consensus;
         if state.me != COORDINATOR && !any {
-            return cx.reply(client, number, Answer::Redirect(Some(COORDINATOR)));
+            return cx.reply(client, number, Answer::AskOwner(COORDINATOR));
         }
         let is_open = state.led.iter().any(|led| led.task.request == (client, number));
         match state.live.sessions.status(client, number) {

@@ -298,7 +298,7 @@ impl Protocol for Idempotence {
     fn on_request(&self, state: &mut State, request: Request<BankOp>, cx: &mut Cx<'_, Self>) {
         let Request { client, number, ref op } = request;
         if state.me != PAYMENTS {
-            return cx.reply(client, number, Answer::Redirect(Some(PAYMENTS)));
+            return cx.reply(client, number, Answer::AskOwner(PAYMENTS));
         }
         if op.is_read_only() {
             let sum = op.changes().into_iter().map(|(account, _)| state.balance(account)).sum();

@@ -13,7 +13,7 @@ pub const INFO: &Info = &Info {
     summary: "Several services each commit one step of a transaction, and undo their steps if one \
               fails.",
     reference: "Garcia-Molina & Salem 1987",
-    revision: 4,
+    revision: 5,
     servers: Count { default: 4, min: 3, max: 5 },
     clients: Count { default: 1, min: 1, max: 8 },
     params: Param::INFOS,

@@ -162,7 +162,7 @@ impl Saga {
             _ => ORCHESTRATOR,
         };
         if place != state.me {
-            return cx.reply(client, number, Answer::Redirect(Some(place)));
+            return cx.reply(client, number, Answer::AskOwner(place));
         }
         match request.op {
             BankOp::Balance(account) => {

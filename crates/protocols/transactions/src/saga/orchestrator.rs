@@ -122,6 +122,7 @@ impl Saga {
         let directs = !self.choreographed && state.me == ORCHESTRATOR;
         // A service that is down must not hold up the messages to the others.
         let mut ahead = vec![0; self.servers as usize];
+        let congested = Vec::from_iter(cx.others().filter(|to| cx.is_congested(*to)));
         for out in &mut state.outbox {
             if std::mem::take(&mut out.is_fresh) {
                 continue;
@@ -139,7 +140,8 @@ impl Saga {
                 out.msg = Msg::Undo(task, step);
                 out.attempts = 1;
             }
-            if state.budget.allows(ahead[out.to.index()]) {
+            let is_queued = ahead[out.to.index()] > 0 && congested.contains(&out.to);
+            if !is_queued && state.budget.allows(ahead[out.to.index()]) {
                 cx.send(out.to, out.msg.clone());
             }
             ahead[out.to.index()] += 1;

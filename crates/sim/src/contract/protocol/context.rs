@@ -6,7 +6,7 @@ use crate::basics::rng::Rng;
 use crate::description::action::Delay;
 use crate::description::info::{ClockInfo, NoteInfo};
 use crate::description::keys::Key;
-use crate::description::load::{Fate, USUAL_SIZE, size_with};
+use crate::description::load::{Fate, ITEM_SIZE, USUAL_SIZE, size_with};
 use crate::machine::core::{REPLY, TimerTag};
 use crate::machine::gauge::{Gauge, Jobs};
 use crate::machine::journal::{Entry, Waypoint};
@@ -16,7 +16,7 @@ use crate::machine::trace::{CUT, Stamp};
 use crate::machine::truth::Truth;
 use crate::machine::users;
 use crate::machine::world::{Record, World};
-use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::Value;
 
 /// A link is congested if it needs longer than this for what waits at its sender.
@@ -190,6 +190,17 @@ impl<'a, P: Protocol> Cx<'a, P> {
             Destination::Cluster(sink) => sink.world.core.backlog(self.me, to) > CONGESTION,
             Destination::List { .. } => false,
         }
+    }
+
+    /// The most entries or rows in a message that the link to a server sends within a `time`, and at
+    /// least 1. A real sender learns this from the pace at which its socket takes data.
+    #[doc(hidden)]
+    pub fn items_within(&self, to: NodeId, time: Time) -> u64 {
+        let Destination::Cluster(sink) = &self.way else { return u64::MAX };
+        sink.world.core.bandwidth(self.me, to).map_or(u64::MAX, |rate| {
+            let bytes = rate.saturating_mul(time) / SECOND;
+            (bytes.saturating_sub(USUAL_SIZE) / ITEM_SIZE).max(1)
+        })
     }
 
     /// Sends a message whose kind has that [name](crate::kinds). Returns false if the run has too

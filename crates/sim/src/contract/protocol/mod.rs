@@ -670,10 +670,12 @@ pub type Token = Rc<[u64]>;
 pub enum Answer<O> {
     /// Done, with this result.
     Done(O),
-    /// Ask this server or, without a name, any other one.
+    /// Ask this server or, without a name, any other one. The name is a hint, and may be outdated.
     Redirect(Option<NodeId>),
     /// Refused, for this reason. The operation has no effect.
     Refused(&'static str),
+    /// Ask this server, because no other one can ever answer.
+    AskOwner(NodeId),
 }
 
 /// All servers, as the properties read them.

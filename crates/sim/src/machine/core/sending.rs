@@ -65,6 +65,12 @@ impl Core {
         (wire.free_at > self.now).then(|| (ends, wire.free_at - self.now))
     }
 
+    /// The bytes a second that one link can send, if there is a limit.
+    pub fn bandwidth(&self, from: NodeId, to: NodeId) -> Option<u64> {
+        let wire = self.limits.as_ref()?.wires.get(from.index() * self.nodes.len() + to.index())?;
+        Some(wire.bytes_per_second).filter(|rate| *rate > 0)
+    }
+
     /// The time that one link needs to send what waits for it.
     pub fn backlog(&self, from: NodeId, to: NodeId) -> Time {
         let place = from.index() * self.nodes.len() + to.index();

@@ -148,7 +148,7 @@ pub fn prepare(number: &str, first: Slot) -> Msg {
 }
 
 pub fn promise(ballot: Ballot, accepted: &[(Slot, Proposal)]) -> Msg {
-    Msg::Promise(Promise { ballot, accepted: accepted.into() })
+    Msg::Promise(Promise { ballot, accepted: accepted.into(), rest: None })
 }
 
 pub fn accept(number: &str, slot: Slot, op: &str, chosen: Slot) -> Msg {

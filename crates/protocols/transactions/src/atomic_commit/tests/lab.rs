@@ -120,7 +120,7 @@ impl Lab {
         let answers = seen.answers.into_iter().map(|(to, number, answer)| {
             let answer = match answer {
                 Answer::Done(out) => Bank::print_out(&out),
-                Answer::Redirect(_) => "try again".to_string(),
+                Answer::Redirect(_) | Answer::AskOwner(_) => "try again".to_string(),
                 Answer::Refused(why) => why.to_string(),
             };
             format!("{} #{number} {answer}", NAMES.name(to))
