@@ -19,8 +19,8 @@ use crate::machine::core::{BACKOFF, TIMEOUT, TimerTag};
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{Field, NodeView, Tone, Value};
 
-/// For so long, a redirection that leads nowhere may only be waiting for an election.
-const TRUST: Time = SECOND;
+/// For so long, a redirection that leads nowhere may only be waiting for a failover.
+const TRUST: Time = 3 * SECOND;
 
 /// A client.
 #[derive(Clone, Debug)]
