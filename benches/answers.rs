@@ -6,27 +6,21 @@
 //! ```
 //!
 //! With three seeds that the answer has not used, its rate must keep the goals for ten minutes or up to
-//! the limit on events, and 1.2 times that rate must not. Every survived fault must be survived in a run
-//! ten times as long. One design may miss its rate, by no more than the margin of its answer.
+//! the limit on events, and 1.2 times that rate must not. If the answer is a range, its lower end must
+//! keep them, and its upper end must not. At most a fifth of the answers may be ranges. Every survived
+//! fault must be survived in a run ten times as long.
+//!
+//! At a low rate, ten minutes have so few requests that a share can miss its bound by chance. So a seed
+//! that misses at the answer's own rate is run on to the limit of the simulation, and judged there.
 //!
 //! The runs are judged here, and share no code with the questions.
-//!
-//! Four random designs miss this aim, because chance decides over a wide range of their rates. The
-//! first three stay within their margins, and the last counts as wrong.
-//!
-//! | design | why | answer | seeds that keep it | and 1.2 times it |
-//! |---|---|---|--:|--:|
-//! | `random-19` | rare, long work blocks its workers | 50/s, margin 74 % | 3 | 3 |
-//! | `random-25` | its consumers collapse at a random time | 790/s, margin 5 % | 3 | 1 |
-//! | `random-27` | its errors stay near the bound | 2/s, margin 200 % | 3 | 2 |
-//! | `random-29` | one slow message stalls its only consumer | 7/s, margin 58 % | 2 | 1 |
 
 use std::io::Write;
 use std::process::{Command, ExitCode, Stdio};
 
 use interleave::scenario::expect::{Expectation, When};
 use interleave::scenario::fact::Scene;
-use interleave::scenario::limits::MAX_EVENTS;
+use interleave::scenario::limits::{MAX_EVENTS, MAX_TIME};
 use interleave::scenario::{library, parse_full};
 use interleave::sim::load::MAX_RATE;
 use interleave::sim::session::{Session, Watch};
@@ -45,7 +39,8 @@ const FAULT_RATE: u64 = 100;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Grade {
     Right,
-    WithinMargin,
+    /// Right, but only a range.
+    Range,
     Wrong,
 }
 
@@ -64,9 +59,9 @@ fn main() -> ExitCode {
         grades.push(grade.max(check_faults(&text)));
     }
     let count = |grade| grades.iter().filter(|it| **it == grade).count();
-    let [right, near, wrong] = [Grade::Right, Grade::WithinMargin, Grade::Wrong].map(count);
-    println!("{right} right, {near} within their margin, {wrong} wrong");
-    ExitCode::from(u8::from(grades.is_empty() || near > 1 || wrong > 0))
+    let [right, ranges, wrong] = [Grade::Right, Grade::Range, Grade::Wrong].map(count);
+    println!("{right} right, {ranges} right as a range, {wrong} wrong");
+    ExitCode::from(u8::from(grades.is_empty() || ranges > grades.len().div_ceil(5) || wrong > 0))
 }
 
 /// Random designs with their names. Those that fail at any rate would show nothing, and are left out.
@@ -88,36 +83,36 @@ fn random_designs() -> impl Iterator<Item = (String, String)> {
 fn check_rate(text: &str) -> (Grade, u64) {
     let answer = ask("breaking-point", text);
     let limit = if answer["holds"].is_null() { &answer["other_goals"] } else { &answer };
-    let (Some(rate), Some(run)) =
-        (limit["holds"]["rate"].as_u64(), limit["holds"]["text"].as_str())
-    else {
+    let (holds, range) = (limit["holds"]["rate"].as_u64(), &limit["range"]);
+    if holds.is_none() && range.is_null() {
         println!("  no rate, although the design works: Wrong");
         return (Grade::Wrong, 0);
+    }
+    let shown = &limit[if holds.is_some() { "holds" } else { "breaks" }];
+    // The number of seeds that keep the goals at a rate, in a run of one of some lengths.
+    let keeping = |rate: u64, lengths: &[Time]| {
+        let text = shown["text"].as_str().expect("a run");
+        let run = text.replace(&format!("load {}/s", shown["rate"]), &format!("load {rate}/s"));
+        let keeps = |seed| lengths.iter().any(|it| keeps_goals(&with_seed(&run, seed), |_| *it));
+        SEEDS.into_iter().filter(|seed| keeps(*seed)).count()
     };
-    let margin = limit["measured"]["margin_percent"].as_u64().expect("a margin");
-    // The number of seeds that keep the goals at some per cent of the rate, if `load` allows that.
-    let keeping = |percent: u64| {
-        let other =
-            if percent > 100 { (rate * percent).div_ceil(100) } else { rate * percent / 100 };
-        let run = run.replace(&format!("load {rate}/s"), &format!("load {}/s", other.max(1)));
-        let keeps = |seed: &&u64| keeps_goals(&with_seed(&run, **seed), |_| TEN_MINUTES);
-        (other <= MAX_RATE.into()).then(|| SEEDS.iter().filter(keeps).count())
+    let beyond = match range.is_null() {
+        true => holds.map(|rate| (rate * 6).div_ceil(5)).filter(|it| *it <= MAX_RATE.into()),
+        false => range["to"].as_u64(),
     };
-    let (at, above) = (keeping(100).unwrap_or(0), keeping(120));
-    let grade = match (at == SEEDS.len(), above.unwrap_or(0) == 0) {
-        (true, true) => Grade::Right,
-        (false, true) if keeping(100 - margin.min(100)) == Some(SEEDS.len()) => Grade::WithinMargin,
-        (true, false) if keeping(120 * (100 + margin) / 100).unwrap_or(0) == 0 => {
-            Grade::WithinMargin
-        }
-        _ => Grade::Wrong,
+    let at = holds.map(|rate| keeping(rate, &[TEN_MINUTES, MAX_TIME]));
+    let above = beyond.map(|rate| keeping(rate, &[TEN_MINUTES]));
+    let grade = match at.is_none_or(|it| it == SEEDS.len()) && above.is_none_or(|it| it == 0) {
+        true if range.is_null() => Grade::Right,
+        true => Grade::Range,
+        false => Grade::Wrong,
     };
-    let above = above.map_or("cannot be tried".to_string(), |it| format!("with {it}"));
-    println!(
-        "  {rate}/s ± {margin} % (estimate {}) holds with {at} seeds, 1.2 times that {above}: {grade:?}",
-        answer["estimate"]
-    );
-    (grade, rate)
+    let words = |rate: Option<u64>, seeds: Option<usize>| match rate.zip(seeds) {
+        Some((rate, seeds)) => format!("{rate}/s holds with {seeds} seeds"),
+        None => "no rate".to_string(),
+    };
+    println!("  {}, {}: {grade:?}", words(holds, at), words(beyond, above));
+    (grade, holds.unwrap_or(0))
 }
 
 /// Grades the faults that a design is said to survive.

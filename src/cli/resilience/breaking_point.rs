@@ -17,7 +17,8 @@ use interleave_analysis::resilience::{
 
 const EXAMPLES: &str = "\
 The output also names the bottleneck. The exit code is 1 if the goals fail at every rate, or at the
-rate of `--require`. The exit code is 3 if that rate is too high to simulate.
+rate of `--require`. The exit code is 3 if the runs cannot tell: chance decides at that rate, or it is
+too high to simulate.
 
 Examples:
   interleave breaking-point design-start-web-app --estimate
@@ -60,7 +61,7 @@ pub fn run(
             lanes.iter().for_each(|lane| print(&study, *lane, &answers[*lane].found, require, out))
         }
     }
-    let verdicts: Vec<_> = answers.iter().map(|it| meets(&it.found.limit, require)).collect();
+    let verdicts: Vec<_> = answers.iter().map(|it| it.found.limit.meets(require)).collect();
     Ok(match () {
         () if verdicts.contains(&Some(false)) => Verdict::Bad,
         () if verdicts.contains(&None) => Verdict::Undecided,
@@ -94,16 +95,6 @@ fn rate(word: &str) -> Result<u32, String> {
         .ok_or_else(|| format!("expected 1 to {MAX_RATE} requests a second"))
 }
 
-/// Whether the goals hold at the required rate, or else at any. `None` if that rate could not be tried.
-fn meets(limit: &Limit, require: Option<u32>) -> Option<bool> {
-    let rate = require.unwrap_or(0);
-    if limit.breaks_below.contains(&rate) {
-        return Some(false);
-    }
-    let holds = limit.rate() >= Some(rate);
-    (holds || limit.breaks.is_some()).then_some(holds)
-}
-
 fn print(study: &Study, lane: usize, answer: &BreakingPoint, require: Option<u32>, out: &mut Out) {
     if let Some(title) = title(study, lane) {
         out.line(format!("{}{title}:", if lane > 0 { "\n" } else { "" }));
@@ -114,10 +105,10 @@ fn print(study: &Study, lane: usize, answer: &BreakingPoint, require: Option<u32
         print_limit(others, "other goals", out);
     }
     if let Some(rate) = require.map(show_rate) {
-        out.line(match meets(&answer.limit, require) {
+        out.line(match answer.limit.meets(require) {
             Some(true) => format!("ok: the goals hold at the required {rate}"),
             Some(false) => format!("failed: the goals do not hold at the required {rate}"),
-            None => format!("undecided: the required {rate} could not be tried"),
+            None => format!("undecided: cannot tell whether the goals hold at the required {rate}"),
         });
     }
 }
@@ -143,6 +134,7 @@ fn as_json(study: &Study, answers: &[Answer], require: Option<u32>) -> Value {
         json!({
             "holds": holds,
             "breaks": breaks,
+            "range": it.range,
             "cause": it.cause,
             "remarks": it.remarks,
             "runs": it.runs,
@@ -153,7 +145,7 @@ fn as_json(study: &Study, answers: &[Answer], require: Option<u32>) -> Value {
         let mut object = limit(&answer.limit);
         object["title"] = json!(title(study, lane));
         object["estimate"] = json!(estimate.rate());
-        object["passed"] = json!(meets(&answer.limit, require));
+        object["passed"] = json!(answer.limit.meets(require));
         object["other_goals"] = json!(answer.others.as_ref().map(limit));
         object
     });
@@ -172,6 +164,7 @@ fn as_csv(study: &Study, answers: &[Answer]) -> String {
         "explanation",
         "estimate_per_s",
         "margin_percent",
+        "range_to_per_s",
     ];
     let rows = answers.iter().zip(&study.titles).map(|(Answer { estimate, found }, title)| {
         let limit = &found.limit;
@@ -186,6 +179,7 @@ fn as_csv(study: &Study, answers: &[Answer]) -> String {
         row.extend([&*broken, kind, part, words].map(csv::text));
         row.push(rate(&estimate.holds));
         row.push(limit.measured.as_ref().map_or(String::new(), |it| it.margin_percent.to_string()));
+        row.push(limit.range.and_then(|it| it.to).map_or(String::new(), |it| it.to_string()));
         row
     });
     csv::table(&Vec::from_iter([head.map(str::to_string).to_vec()].into_iter().chain(rows)))

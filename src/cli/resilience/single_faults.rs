@@ -16,7 +16,7 @@ use interleave_analysis::resilience::{self, Baseline, Fault, Outcome, Question, 
 const EXAMPLES: &str = "\
 The faults are crashes, slow replicas and cuts between regions. The exit code is 1 if a goal breaks
 without a fault, or after a fault that `--allow` and `--allow-whole` do not cover. The exit code is
-3 if a run exceeds a limit.
+3 if a run exceeds a limit, or a goal is too close to call.
 
 Example:
   interleave single-faults design-start-web-app --csv | cut -d, -f2,5";
@@ -100,12 +100,13 @@ pub fn run(
         all.any(|(it, is_allowed)| it.verdict == verdict && !is_allowed)
     };
     let is_broken = answers.iter().flat_map(|it| &it.baseline.goals).any(Standing::is_broken);
-    if common.csv && is_broken {
+    let is_open = answers.iter().any(|it| it.baseline.doubt.is_some());
+    if common.csv && (is_broken || is_open) {
         answers.iter().flat_map(|it| it.baseline.remarks()).for_each(|it| crate::cli::remark(&it));
     }
     Ok(match is_broken || has(resilience::Verdict::Breaks) {
         true => Verdict::Bad,
-        false if has(resilience::Verdict::Undecided) => Verdict::Undecided,
+        false if is_open || has(resilience::Verdict::Undecided) => Verdict::Undecided,
         false => Verdict::Good,
     })
 }
@@ -153,6 +154,7 @@ fn as_json(study: &Study, answers: &[Answer]) -> Value {
             "kind": it.kind,
             "fault": it.words,
             "verdict": it.verdict.word(),
+            "doubt": it.doubt,
             "allowed": is_allowed,
             "recovered": it.has_recovered,
             "aftermath": it.aftermath,
@@ -167,6 +169,7 @@ fn as_json(study: &Study, answers: &[Answer]) -> Value {
         json!({
             "title": title(study, lane),
             "at_us": answer.baseline.at,
+            "doubt": answer.baseline.doubt,
             "without_fault": goals_as_json(&answer.baseline.goals),
             "faults": Vec::from_iter(answer.all().map(fault)),
         })

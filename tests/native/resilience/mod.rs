@@ -2,6 +2,7 @@
 
 mod aftermath;
 mod breaking_point;
+mod chance;
 mod goals;
 mod single_faults;
 mod sustained;

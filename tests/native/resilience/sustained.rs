@@ -88,11 +88,11 @@ call App > Db timeout=400ms retries=3\n{ERRORS}"
     assert!(at > 0 && output.status.success(), "{output:?}");
 }
 
-/// The workers take 20 messages a second, and long before that one waits for a second.
+/// The worker takes 20 messages a second, and long before that one waits for a second.
 #[test]
 fn the_age_of_messages_is_a_goal() {
     let found = found(
-        "queue Jobs\nservice Worker workers=2 time=exp(100ms)\ncall Users > Jobs
+        "queue Jobs\nservice Worker workers=1 time=exp(50ms)\ncall Users > Jobs
 call Jobs > Worker\nexpect always Jobs.oldest < 1s",
     );
     assert_eq!(broken(&found["breaks"]["goals"]), ["Jobs.oldest < 1s, at all times"]);

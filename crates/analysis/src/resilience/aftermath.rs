@@ -131,8 +131,7 @@ impl Plan {
         let mut goals = state.clone();
         for standing in watched {
             match goals.iter_mut().find(|it| it.goal == standing.goal) {
-                Some(same) if same.is_broken() => {}
-                Some(same) => *same = standing,
+                Some(same) => same.join(standing, true),
                 None => goals.push(standing),
             }
         }

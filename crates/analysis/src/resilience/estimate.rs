@@ -7,8 +7,9 @@
 //! If a goal breaks at a low rate while no node of a design is busy, the goals hold at no rate.
 
 use super::cause::Usage;
-use super::limit::{Limit, Tried};
-use super::search::{FIRST_RATE, Search};
+use super::evidence::Evidence;
+use super::limit::{Limit, Range, Tried};
+use super::search::{FIRST_RATE, Search, beyond};
 use super::study::Study;
 use super::trial::{Progress, Trial};
 use super::words::show_rate;
@@ -63,6 +64,8 @@ impl Estimate<'_> {
         let (mut next, mut lowest, mut busiest) = (Some(first.min(search.most)), None, None);
         let mut cap =
             "A higher rate would take a later `load` line beyond the limit of the simulation.";
+        // The lowest rate that has broken a goal by more than chance.
+        let mut too_high = None;
         while let Some(rate) = next {
             limit.runs += 1;
             let (trial, has_held) = self.try_rate(rate, limit.rate()).await?;
@@ -90,6 +93,9 @@ impl Estimate<'_> {
                 busiest = usage.busiest();
                 limit.hold(&trial, Tried::of(&trial, rate, trial.standings()));
             } else {
+                if usage.is_saturated() || Evidence::of_one(&trial.standings()) == Some(false) {
+                    too_high = Some(rate);
+                }
                 lowest = Some((trial, rate));
             }
         }
@@ -103,7 +109,11 @@ impl Estimate<'_> {
         let known = limit.headline("goals");
         let progress = |percent| Progress { doing: doing.clone(), known: known.clone(), percent };
         trial.finish(&|percent| (self.report)(progress(percent))).await;
-        limit.explain(&trial, Tried::of(&trial, rate, trial.standings()));
+        let goals = trial.standings();
+        let is_near = too_high.is_some_and(|it| it <= beyond(rate));
+        let is_chance = !is_near && Evidence::of_one(&goals).is_none();
+        limit.range = is_chance.then(|| Range { from: limit.rate(), to: too_high });
+        limit.explain(&trial, Tried::of(&trial, rate, goals));
         Ok(limit)
     }
 }

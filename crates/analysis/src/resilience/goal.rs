@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::bound::Bound;
+use super::evidence::Tally;
 use super::words::{show_share, show_time, spaced};
 use interleave_model::types::{SECOND, Span, Time};
 use interleave_model::view::Value;
@@ -13,7 +14,7 @@ use interleave_sim::meter::{Meter, Metric};
 use interleave_sim::session::Session;
 
 /// 100 %, in parts per million.
-const WHOLE: u64 = 1_000_000;
+pub const WHOLE: u64 = 1_000_000;
 
 /// What users need of a system.
 #[derive(Clone, Debug)]
@@ -41,6 +42,8 @@ pub struct Standing {
     pub holds: Option<bool>,
     /// Why the structure of a design cannot guarantee the goal, in words that follow "because".
     pub not_guaranteed: Option<String>,
+    /// For a share or a percentile: the requests of each period in which it must hold.
+    pub tallies: Vec<Tally>,
 }
 
 impl Goal {
@@ -200,7 +203,9 @@ impl Goal {
     /// Judges a run as if it ended now. A bound for a period stays open unless this moment breaks it.
     pub fn standing(&self, run: &dyn Session) -> Standing {
         self.with(match self {
-            Goal::Load(fact) => judge_load(fact, run.truth().and_then(|it| it.meter()), run.now()),
+            Goal::Load(fact) => {
+                return self.of_load(fact, run.truth().and_then(|it| it.meter()), run.now());
+            }
             Goal::Property(property) => judge_property(property, run),
             Goal::Bound(bound) if bound.from.is_some() && !bound.covers(run.now()) => {
                 (None, String::new(), None)
@@ -216,12 +221,19 @@ impl Goal {
     pub(super) fn standing_by(&self, meter: &Meter, now: Time) -> Option<Standing> {
         let mut fact = self.load()?;
         fact.recent = false;
-        Some(self.with(judge_load(&fact, Some(meter), now)))
+        Some(self.of_load(&fact, Some(meter), now))
+    }
+
+    fn of_load(&self, fact: &LoadFact, meter: Option<&Meter>, now: Time) -> Standing {
+        let standing = self.with(judge_load(fact, meter, now));
+        let counted = meter.zip(standing.number).filter(|_| !fact.recent);
+        let tally = counted.and_then(|(meter, value)| tally(fact, meter, value));
+        Standing { tallies: Vec::from_iter(tally), ..standing }
     }
 
     fn with(&self, (holds, value, number): Judged) -> Standing {
         let (goal, expect) = (self.words(), Some(self.expect()));
-        Standing { goal, expect, value, number, holds, not_guaranteed: None }
+        Standing { goal, expect, value, number, holds, not_guaranteed: None, tallies: Vec::new() }
     }
 
     /// Returns true if other requests could as well have put a value on the other side of the bound.
@@ -276,7 +288,26 @@ impl Standing {
     /// A broken goal that has no `expect` line.
     pub(super) fn unwritten(goal: &str, value: String) -> Standing {
         let (goal, holds) = (goal.to_string(), Some(false));
-        Standing { goal, expect: None, value, number: None, holds, not_guaranteed: None }
+        Standing {
+            goal,
+            expect: None,
+            value,
+            number: None,
+            holds,
+            not_guaranteed: None,
+            tallies: Vec::new(),
+        }
+    }
+
+    /// Adds the same goal in another period, whose value may replace one that keeps the goal.
+    pub(super) fn join(&mut self, other: Standing, shows_other: bool) {
+        let is_certain = |it: &Standing| it.is_broken() && it.tallies.is_empty();
+        let mut tallies = [&self.tallies[..], &other.tallies[..]].concat();
+        tallies.retain(|_| !is_certain(self) && !is_certain(&other));
+        if shows_other && !self.is_broken() {
+            *self = other;
+        }
+        self.tallies = tallies;
     }
 
     /// Returns true if the goal is a property.
@@ -332,11 +363,11 @@ pub fn broken_properties(goals: &[Standing]) -> Option<Vec<String>> {
 
 /// Returns the `goals`, with each broken one of some `others` in place of one that is not.
 pub fn worst(mut goals: Vec<Standing>, others: Vec<Standing>) -> Vec<Standing> {
-    for other in others.into_iter().filter(Standing::is_broken) {
+    for other in others {
+        let is_broken = other.is_broken();
         match goals.iter_mut().find(|it| it.goal == other.goal) {
-            Some(same) if same.is_broken() => {}
-            Some(same) => *same = other,
-            None => goals.push(other),
+            Some(same) => same.join(other, is_broken),
+            None => goals.extend(is_broken.then_some(other)),
         }
     }
     goals
@@ -363,6 +394,30 @@ fn judge_load(fact: &LoadFact, meter: Option<&Meter>, now: Time) -> Judged {
     let show = if fact.is_share { show_share } else { show_time };
     let holds = number.is_some_and(|number| fact.op.compare(number, fact.value));
     (Some(holds), number.map_or("no request was answered".to_string(), show), number)
+}
+
+/// Counts the requests that miss a bound. A mean has no such count.
+fn tally(fact: &LoadFact, meter: &Meter, value: u64) -> Option<Tally> {
+    let answered = meter.total(Metric::Answered)?;
+    let ended = answered + meter.total(Metric::Errors)?;
+    let (requests, missed_ppm, allowed_ppm) = match fact.metric {
+        Metric::Answered => (ended, WHOLE - value, WHOLE - fact.value),
+        _ if fact.is_share => (ended, value, fact.value),
+        metric => {
+            let allowed_ppm = WHOLE - u64::from(metric.quantile()?);
+            // Bisects for the greatest quantile that keeps the bound.
+            let (mut quick, mut slow) = (0, WHOLE + 1);
+            while quick + 1 < slow {
+                let middle = quick.midpoint(slow);
+                let latency = meter.total(Metric::of_quantile(middle as u32))?;
+                *(if fact.op.compare(latency, fact.value) { &mut quick } else { &mut slow }) =
+                    middle;
+            }
+            (answered, WHOLE - quick, allowed_ppm)
+        }
+    };
+    let missed = ((missed_ppm * requests + WHOLE / 2) / WHOLE).max(missed_ppm.min(1));
+    (requests > 0).then_some(Tally { missed, requests, allowed_ppm })
 }
 
 fn judge_property(property: &PropertyInfo, run: &dyn Session) -> Judged {

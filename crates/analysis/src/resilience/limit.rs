@@ -6,7 +6,7 @@ use super::cause::{Cause, Usage};
 use super::goal::{Standing, broken_properties};
 use super::hidden;
 use super::trial::Trial;
-use super::words::show_rate;
+use super::words::{show_count, show_rate};
 use interleave_design::Kind;
 use interleave_model::types::Time;
 use interleave_sim::load::MAX_RATE;
@@ -20,6 +20,8 @@ pub struct Limit {
     pub breaks: Option<Tried>,
     /// The rates below `holds` that have broken one too.
     pub breaks_below: Vec<u32>,
+    /// The rates at which chance decides, if they reach far beyond `holds`.
+    pub range: Option<Range>,
     /// What limits the run of `breaks`.
     pub cause: Option<Cause>,
     /// What else there is to say, one sentence each.
@@ -28,6 +30,15 @@ pub struct Limit {
     pub runs: u32,
     /// How it was confirmed. `None` for a first estimate.
     pub measured: Option<Measured>,
+}
+
+/// Where the limit lies, if it cannot be determined.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Range {
+    /// The highest rate that is known to keep the goals.
+    pub from: Option<u32>,
+    /// The lowest rate at which every seed has clearly broken them.
+    pub to: Option<u32>,
 }
 
 /// The runs that have confirmed a limit.
@@ -70,6 +81,18 @@ impl Limit {
     pub fn headline(&self, goals: &str) -> String {
         let the = if self.measured.is_some() { "The" } else { "First estimate: the" };
         let how = match (&self.holds, &self.breaks) {
+            _ if let Some(Range { from, to }) = self.range => match (from, to.map(show_rate)) {
+                (Some(from), Some(to)) => {
+                    format!("up to a rate between {} and {to}", show_count(from.into()))
+                }
+                (Some(from), None) => format!("at {} at least", show_rate(from)),
+                (None, to) => {
+                    let cannot =
+                        if self.measured.is_some() { "Cannot" } else { "Short runs cannot" };
+                    let below = to.map_or(String::new(), |to| format!(" below {to}"));
+                    return format!("{cannot} tell whether the {goals} hold at any rate{below}.");
+                }
+            },
             (Some(Tried { rate: MAX_RATE, .. }), _) => {
                 format!("at {}, the most that can be simulated", show_rate(MAX_RATE))
             }
@@ -89,6 +112,23 @@ impl Limit {
     /// The rate that holds.
     pub fn rate(&self) -> Option<u32> {
         self.holds.as_ref().map(|it| it.rate)
+    }
+
+    /// Whether the goals hold at a `required` rate, or else at any. `None` if the runs cannot tell.
+    pub fn meets(&self, required: Option<u32>) -> Option<bool> {
+        let rate = required.unwrap_or(0);
+        if self.breaks_below.contains(&rate) {
+            return Some(false);
+        }
+        if self.rate() >= Some(rate) {
+            return Some(true);
+        }
+        let breaks_from = match (self.range, &self.holds) {
+            (Some(range), _) => range.to?,
+            (None, Some(_)) => self.breaks.as_ref()?.rate,
+            (None, None) => self.breaks.as_ref().map(|_| 0)?,
+        };
+        (rate >= breaks_from).then_some(false)
     }
 
     /// The properties that break above it, as they follow `expect`, if nothing else does.

@@ -69,7 +69,7 @@ impl Period {
         let is_often = bad > 1 && bad * 100 > all * (BAD_SECONDS + 2 * self.usually_bad);
         if is_often && !standing.is_broken() {
             let value = format!("missed in {bad} of {all} seconds");
-            return Standing { holds: Some(false), value, ..standing };
+            return Standing { holds: Some(false), value, tallies: Vec::new(), ..standing };
         }
         if standing.number.is_none() {
             return standing;

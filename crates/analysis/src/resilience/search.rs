@@ -61,6 +61,11 @@ impl Search {
     }
 }
 
+/// The rate a fifth higher. If no seed keeps the goals there, an answer is a single rate.
+pub fn beyond(rate: u32) -> u32 {
+    rate + rate.div_ceil(5)
+}
+
 /// The step between the round rates near a rate: 1 to 2.5 % of it.
 fn unit_of(rate: u32) -> u32 {
     let units = [(5_000, 100), (2_000, 50), (1_000, 20), (500, 10), (200, 5), (100, 2)];

@@ -1,7 +1,8 @@
 //! Tries each single fault, and gives it a verdict.
 //!
-//! A fault that is survived narrowly is repeated with further seeds. So is a fault of a primary
-//! that keeps a goal which the design does not guarantee.
+//! A run that is too close to call is repeated with further seeds, which add [`Evidence`]. So is a
+//! fault that is survived narrowly, and a fault of a primary that keeps a goal which the design does
+//! not guarantee.
 //!
 //! If a goal about the load breaks without any fault, no fault is tried. If only a property breaks
 //! without a fault, the faults are judged by the other goals.
@@ -9,8 +10,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::aftermath::{Aftermath, Judged, Plan, Usual};
+use super::evidence::Evidence;
 use super::faults::{self, Fault};
-use super::goal::{Standing, broken_properties};
+use super::goal::{Standing, any_broken, broken_properties};
 use super::hidden;
 use super::study::Study;
 use super::trial::Trial;
@@ -29,6 +31,8 @@ const STORM: &str = "it ends in a retry storm, so try shorter queues, or limit t
 pub struct Baseline {
     /// How it did.
     pub goals: Vec<Standing>,
+    /// Why it is open whether the goals hold without a fault, if it is.
+    pub doubt: Option<String>,
     /// The time of each fault.
     pub at: Time,
     /// The faults. There are none if the load alone breaks a goal.
@@ -48,7 +52,7 @@ pub struct Baseline {
 pub enum Verdict {
     /// It breaks a goal.
     Breaks,
-    /// The run has reached a limit.
+    /// The run has reached a limit, or the goals are too close to call.
     Undecided,
     /// The goals hold.
     Survived,
@@ -77,6 +81,8 @@ pub struct Outcome {
     pub words: String,
     /// Its effect on the goals.
     pub verdict: Verdict,
+    /// Why the goals are too close to call, if they are.
+    pub doubt: Option<String>,
     /// How the run did.
     pub goals: Vec<Standing>,
     /// True if it breaks a goal, but the lasting state keeps them all.
@@ -99,16 +105,28 @@ impl Baseline {
         trial.run_to(times.at.saturating_sub(1), report).await;
         let (mut faults, plan) = (faults::all(&trial), Plan::of(&trial, times));
 
-        let Judged { goals, state: usual, .. } =
+        let Judged { mut goals, state: usual, .. } =
             plan.judge(&mut trial, Usual::UNKNOWN, report).await;
         if let Some(why) = trial.stopped {
             return Err(format!("the run without a fault was ended early: {why}"));
         }
+        let doubt = settle_baseline((study, lane), plan, (&trial, &mut goals), report).await?;
         let ignored = broken_properties(&goals);
         faults.retain(|_| ignored.is_some());
         let ignored = ignored.unwrap_or_default();
         let (breaches, until) = (hidden::breaches(&*trial.run), trial.scenario.until);
-        Ok(Baseline { goals, at: times.at, faults, lane, ignored, breaches, plan, usual, until })
+        Ok(Baseline {
+            goals,
+            doubt,
+            at: times.at,
+            faults,
+            lane,
+            ignored,
+            breaches,
+            plan,
+            usual,
+            until,
+        })
     }
 
     /// Plays the run with one of the faults.
@@ -118,16 +136,7 @@ impl Baseline {
         fault: &Fault,
         report: &dyn Fn(u32),
     ) -> Result<Outcome, String> {
-        let (mut outcome, is_narrow) = self.judge(fault, self.start(study, fault)?, report).await;
-        if outcome.verdict == Verdict::Survived && is_narrow {
-            for nth in 1..=NARROW_SEEDS {
-                let other = self.with_seed(&study.with_seed(nth)?, fault, report).await?;
-                if other.verdict == Verdict::Breaks {
-                    return Ok(other);
-                }
-            }
-            outcome.remarks.push(format!("narrowly, but with all {} seeds", NARROW_SEEDS + 1));
-        }
+        let mut outcome = self.settle(study, fault, report).await?;
         let uncertain = outcome.goals.iter().filter(|it| it.not_guaranteed.is_some());
         let uncertain = Vec::from_iter(uncertain.map(Standing::words));
         if outcome.verdict != Verdict::Survived || !fault.hits_primary || uncertain.is_empty() {
@@ -139,10 +148,50 @@ impl Baseline {
             let mut trial = self.start(&study, fault)?;
             trial.finish(report).await;
             if trial.first_violation() >= Some(self.at) {
-                return self.with_seed(&study, fault, report).await;
+                return self.with_seed(&study, fault, &mut Evidence::default(), report).await;
             }
         }
         outcome.remarks.extend(uncertain);
+        Ok(outcome)
+    }
+
+    /// Plays a fault with as many seeds as its verdict needs. Returns a run that shows that verdict.
+    async fn settle(
+        &self,
+        study: &Study,
+        fault: &Fault,
+        report: &dyn Fn(u32),
+    ) -> Result<Outcome, String> {
+        let mut evidence = Evidence::default();
+        let (first, is_narrow) =
+            self.judge(fault, self.start(study, fault)?, &mut evidence, report).await;
+        let (least, mut all) = (if is_narrow { NARROW_SEEDS + 1 } else { 1 }, vec![first]);
+        while all.iter().all(|it| it.verdict != Verdict::Undecided)
+            && (evidence.wants_more() || evidence.holds() != Some(false) && evidence.runs() < least)
+        {
+            let study = study.with_seed(evidence.runs())?;
+            all.push(self.with_seed(&study, fault, &mut evidence, report).await?);
+        }
+        let verdict = match evidence.holds() {
+            _ if all.iter().any(|it| it.verdict == Verdict::Undecided) => Verdict::Undecided,
+            Some(true) => Verdict::Survived,
+            Some(false) => Verdict::Breaks,
+            None => Verdict::Undecided,
+        };
+        // The last run may have settled it with a goal that no other run breaks.
+        let shows = |it: &Outcome| it.verdict == verdict;
+        let place = match verdict {
+            Verdict::Breaks => all.iter().rposition(shows),
+            _ => all.iter().position(shows),
+        };
+        let (seeds, mut outcome) = (all.len(), all.swap_remove(place.unwrap_or(0)));
+        if outcome.verdict != verdict {
+            let doubt = Some(evidence.doubt());
+            return Ok(Outcome { verdict, doubt, has_recovered: false, fails_at: None, ..outcome });
+        }
+        if verdict == Verdict::Survived && seeds > 1 {
+            outcome.remarks.push(format!("narrowly, as {seeds} seeds show together"));
+        }
         Ok(outcome)
     }
 
@@ -151,11 +200,12 @@ impl Baseline {
         &self,
         study: &Study,
         fault: &Fault,
+        evidence: &mut Evidence,
         report: &dyn Fn(u32),
     ) -> Result<Outcome, String> {
         let trial = self.start(study, fault)?;
         let seed = trial.scenario.setup.seed;
-        let (mut outcome, _) = self.judge(fault, trial, report).await;
+        let (mut outcome, _) = self.judge(fault, trial, evidence, report).await;
         for goal in outcome.goals.iter_mut().filter(|it| it.is_broken()) {
             goal.value += &format!(", with seed {seed}");
         }
@@ -172,10 +222,12 @@ impl Baseline {
         &self,
         fault: &Fault,
         mut trial: Trial,
+        evidence: &mut Evidence,
         report: &dyn Fn(u32),
     ) -> (Outcome, bool) {
         let Judged { goals, is_well, is_narrow, aftermath, text, .. } =
             self.plan.judge(&mut trial, self.usual, report).await;
+        evidence.add(&goals, trial.run.step_count());
         let mut remarks = hidden::breaches(&*trial.run);
         remarks.retain(|it| !self.breaches.contains(it));
         remarks.extend(trial.failed_calls());
@@ -184,7 +236,7 @@ impl Baseline {
         {
             remarks.push(STORM.to_string());
         }
-        let verdict = match goals.iter().any(Standing::is_broken) {
+        let verdict = match any_broken(&goals) {
             _ if trial.stopped.is_some() => Verdict::Undecided,
             true => Verdict::Breaks,
             false => Verdict::Survived,
@@ -197,6 +249,7 @@ impl Baseline {
             kind: fault.kind.to_string(),
             words: fault.words.clone(),
             verdict,
+            doubt: None,
             goals,
             has_recovered: verdict == Verdict::Breaks && is_well,
             aftermath: aftermath.filter(|_| verdict != Verdict::Undecided),
@@ -214,6 +267,7 @@ impl Baseline {
         let mut remarks: Vec<String> = broken
             .map(|it| format!("This goal breaks without a fault{fate}: {}.", it.words()))
             .collect();
+        remarks.extend(self.doubt.iter().map(|doubt| format!("Even without a fault, {doubt}.")));
         if self.faults.is_empty() {
             remarks.push(format!("That run lasts for {}.", show_time(self.until)));
             return remarks;
@@ -235,6 +289,41 @@ impl Baseline {
     }
 }
 
+/// Adds seeds to a run without a fault that is too close to call, and replaces its `goals` about the load
+/// by those of a run that shows their verdict. Returns a clause if that stays open.
+async fn settle_baseline(
+    (study, lane): (&Study, usize),
+    plan: Plan,
+    (first, goals): (&Trial, &mut Vec<Standing>),
+    report: &dyn Fn(u32),
+) -> Result<Option<String>, String> {
+    let (mut evidence, mut runs) = (Evidence::default(), Vec::new());
+    let (mut latest, mut events) = (goals.clone(), first.run.step_count());
+    loop {
+        latest.retain(|it| !it.is_property());
+        evidence.add(&latest, events);
+        runs.push(latest);
+        if !evidence.wants_more() {
+            break;
+        }
+        let text = study.with_seed(evidence.runs())?.with_fault(lane, None)?;
+        let mut trial = Trial::new((text, first.steady_from), lane, &[])?;
+        latest = plan.judge(&mut trial, Usual::UNKNOWN, report).await.goals;
+        events = trial.run.step_count();
+    }
+    let holds = evidence.holds();
+    for shown in runs.into_iter().find(|it| Some(!any_broken(it)) == holds).into_iter().flatten() {
+        match goals.iter_mut().find(|it| it.goal == shown.goal) {
+            Some(same) => *same = shown,
+            None => goals.push(shown),
+        }
+    }
+    for goal in goals.iter_mut().filter(|it| holds.is_none() && !it.tallies.is_empty()) {
+        goal.holds = Evidence::of_one(std::slice::from_ref(goal));
+    }
+    Ok(holds.is_none().then(|| evidence.doubt()))
+}
+
 impl Outcome {
     /// The result of all faults in a sentence.
     pub fn headline(all: &[Outcome]) -> String {
@@ -244,6 +333,12 @@ impl Outcome {
             (0, survived, all) if survived == all => {
                 "The goals survive every single fault.".to_string()
             }
+            (0, survived, all) => {
+                format!(
+                    "Cannot tell for {} of {all} single faults whether they break a goal.",
+                    all - survived
+                )
+            }
             (1, _, all) => format!("1 of {all} single faults breaks a goal."),
             (breaks, _, all) => format!("{breaks} of {all} single faults break a goal."),
         }
@@ -252,7 +347,8 @@ impl Outcome {
     /// The broken goals with their values, and what follows the fault.
     pub fn details(&self) -> String {
         if self.verdict == Verdict::Undecided {
-            return "the run is too large for the simulation".to_string();
+            let too_large = || "the run is too large for the simulation".to_string();
+            return self.doubt.clone().unwrap_or_else(too_large);
         }
         let broken = self.goals.iter().filter(|it| it.is_broken());
         let mut parts =

@@ -5,6 +5,7 @@
 //! autoscaling, or the time in which a small overload fills a queue. The answer names each delay
 //! that does not fit.
 
+use super::evidence::Evidence;
 use super::goal::{any_broken, last_named};
 use super::limit::Tried;
 use super::period::Period;
@@ -126,6 +127,11 @@ impl Sustained {
     /// Returns true if it keeps the goals.
     pub fn holds(&self) -> bool {
         !any_broken(&self.tried.goals)
+    }
+
+    /// The same, or `None` if it is too close to call.
+    pub fn verdict(&self) -> Option<bool> {
+        Evidence::of_one(&self.tried.goals)
     }
 
     /// If only its settled period breaks a goal, goes on until the whole run does, so that its text fails.

@@ -8,8 +8,15 @@ use interleave_model::types::Time;
 pub fn show_rate(rate: u32) -> String {
     match rate {
         1 => "1 request a second".to_string(),
-        ..1_000 => format!("{rate} requests a second"),
-        _ => format!("{},{:03} requests a second", rate / 1_000, rate % 1_000),
+        _ => format!("{} requests a second", show_count(rate.into())),
+    }
+}
+
+/// Writes `2,400`.
+pub fn show_count(count: u64) -> String {
+    match count {
+        ..1_000 => count.to_string(),
+        _ => format!("{},{:03}", show_count(count / 1_000), count % 1_000),
     }
 }
 
