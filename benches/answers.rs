@@ -153,17 +153,21 @@ fn with_seed(text: &str, seed: u64) -> String {
 fn keeps_goals(text: &str, length: impl Fn(Time) -> Time) -> bool {
     let scenario = parse_full(text).unwrap_or_else(|faults| panic!("{}\n{text}", faults[0]));
     let mut run = scenario.start_alone(Watch::PROPERTIES).expect("it starts");
+    let mut seconds_behind = 0;
     while run.now() < length(scenario.until) && run.step_count() < MAX_EVENTS {
         run.run_to(run.now() + SECOND, u64::MAX);
+        seconds_behind += u64::from(!queues_keep_up(&*run));
         while run.forget_one() {}
     }
+    // A queue that is full for most of a run may happen to be short at its end.
+    let keeps_up = queues_keep_up(&*run) && 2 * seconds_behind * SECOND <= run.now();
     let (scene, verdicts) = (Scene::new(&*run), run.full_verdicts());
     let holds = |what: &Expectation| match what {
         Expectation::Fact(When::At(_), fact) => scene.judge(fact).is_ok(),
         Expectation::Holds(property) => !verdicts[*property].broken(),
         _ => panic!("a goal of another form:\n{text}"),
     };
-    scenario.expects.iter().all(|it| holds(&it.what)) && queues_keep_up(&*run)
+    scenario.expects.iter().all(|it| holds(&it.what)) && keeps_up
 }
 
 /// Returns true if no broker holds or has given up 1 % of its messages, and no replica has yet to apply
