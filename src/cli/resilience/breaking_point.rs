@@ -17,8 +17,8 @@ use interleave_analysis::resilience::{
 
 const EXAMPLES: &str = "\
 The output also names the bottleneck. The exit code is 1 if the goals fail at every rate, or at the
-rate of `--require`. The exit code is 3 if the runs cannot tell: chance decides at that rate, or it is
-too high to simulate.
+rate of `--require`. The exit code is 3 if the runs cannot tell whether that rate holds: chance decides
+there, or it is too high to simulate for long enough.
 
 Examples:
   interleave breaking-point design-start-web-app --estimate
@@ -64,7 +64,7 @@ pub fn run(
     let verdicts: Vec<_> = answers.iter().map(|it| it.found.limit.meets(require)).collect();
     Ok(match () {
         () if verdicts.contains(&Some(false)) => Verdict::Bad,
-        () if verdicts.contains(&None) => Verdict::Undecided,
+        () if verdicts.contains(&None) && require.is_some() => Verdict::Undecided,
         () => Verdict::Good,
     })
 }

@@ -44,7 +44,7 @@ fn a_goal_that_rare_runs_break_at_every_rate_cannot_be_told() {
 call Users > Jobs\ncall Jobs > Worker\nexpect always Jobs.oldest < 1s";
     let output = ask("breaking-point", lines, &[]);
     assert!(out(&output).starts_with("Cannot tell whether the goals hold"), "{output:?}");
-    assert_eq!(output.status.code(), Some(3));
+    assert_eq!(output.status.code(), Some(0), "no rate is required");
 }
 
 #[test]

@@ -359,8 +359,9 @@ impl<'a> Confirmation<'a> {
         let Sustained { tried, too_slow, trial, .. } = own;
         drop(trial);
         if !too_slow.is_empty() {
+            self.limit.is_cut_short = true;
             self.limit.remarks.push(format!(
-                "At this rate, the limit on events ends a run before {}. The rate may not last.",
+                "Cannot tell whether this rate lasts: the limit on events ends a run before {}.",
                 too_slow.join(" and ")
             ));
         }

@@ -22,6 +22,8 @@ pub struct Limit {
     pub breaks_below: Vec<u32>,
     /// The rates at which chance decides, if they reach far beyond `holds`.
     pub range: Option<Range>,
+    /// True if the runs at the rate of `holds` had to end before a slow mechanism could show its effect.
+    pub is_cut_short: bool,
     /// What limits the run of `breaks`.
     pub cause: Option<Cause>,
     /// What else there is to say, one sentence each.
@@ -121,7 +123,7 @@ impl Limit {
             return Some(false);
         }
         if self.rate() >= Some(rate) {
-            return Some(true);
+            return (!self.is_cut_short).then_some(true);
         }
         let breaks_from = match (self.range, &self.holds) {
             (Some(range), _) => range.to?,
