@@ -2,12 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createSearch } from '../../src/site/search/rank.js';
+import { createSearch, summary } from '../../src/site/search/rank.js';
 import { assert, dist, ready, test } from './support.mjs';
 
 const items = JSON.parse(readFileSync(join(dist, 'search.json'), 'utf8'));
 const search = createSearch(items);
-const firstThree = (typed) => search(typed).slice(0, 3).map(({ url }) => url);
+const firstThree = (typed) => search(typed).found.slice(0, 3).map(({ url }) => url);
 
 /** Returns the searches of a file, each with the pages that answer it. */
 function searches(name) {
@@ -81,7 +81,18 @@ test('spellings of one thing find the same pages, and nonsense finds none', () =
     assert.notDeepEqual(firstThree(typed), [], typed);
     assert.deepEqual(firstThree(typed), firstThree(plain), typed);
   }
-  for (const typed of ['', '   ', '?!', 'xqzvkj', '日本', 'z'.repeat(200)]) assert.deepEqual(search(typed), [], typed);
+  for (const typed of ['', '   ', '?!', 'xqzvkj', '日本', 'z'.repeat(200)]) assert.deepEqual(search(typed).found, [], typed);
+});
+
+test('the summary names words that were replaced or ignored, and counts all results', () => {
+  const pages = Array.from({ length: 20 }, (_, nth) =>
+    ({ kind: 'Manual', title: `Page ${nth}`, about: '', url: `${nth}/`, words: '', text: nth < 3 ? 'silence' : 'leader' }));
+  const said = (typed) => summary(createSearch(pages)(typed), 8);
+  assert.equal(said('silence'), '3 results');
+  assert.equal(said('sile'), '3 results');
+  assert.equal(said('leader'), '8 of 17 results');
+  assert.equal(said('licence'), 'Nothing found for “licence”. 3 results for “silence”');
+  assert.equal(said('banana leader'), 'Nothing found for “banana”. 8 of 17 results for “leader”');
 });
 
 test('the search loads when its field gets the focus, and works by keys', { base: '/a/' }, async ({ page, server, axe }) => {

@@ -1,6 +1,6 @@
 // The search field in the header of the site. xtask/bundles.mjs bundles this as `search.js`.
 
-import { createSearch } from './rank.js';
+import { createSearch, summary } from './rank.js';
 
 /** The maximum number of results that are shown. */
 const SHOWN = 8;
@@ -43,13 +43,10 @@ function row({ kind, title, about, url }) {
 
 async function show() {
   const search = await load();
-  const found = search?.(field.value).slice(0, SHOWN) ?? [];
-  list.replaceChildren(...found.map(row));
+  const results = search?.(field.value);
+  list.replaceChildren(...(results?.found ?? []).slice(0, SHOWN).map(row));
   panel.hidden = field.value.trim() === '';
-
-  if (!search) status.textContent = 'The search needs a connection. Please try again.';
-  else if (found.length === 0) status.textContent = 'Nothing found. Try a topic, such as “leader” or “clock”.';
-  else status.textContent = found.length === 1 ? '1 result' : `${found.length} results`;
+  status.textContent = results ? summary(results, SHOWN) : 'The search needs a connection. Please try again.';
 }
 
 /** @param {KeyboardEvent} event */

@@ -67,7 +67,7 @@ function termsOf(words) {
 }
 
 /**
- * Returns a function that replaces an unknown word by the words that were probably meant.
+ * Returns a function that replaces an unknown word by the words that were probably meant, if any.
  * @param {string[]} texts
  * @returns {(word: string, isLast: boolean) => string[]}
  */
@@ -93,7 +93,7 @@ function createSpelling(texts) {
     const meant = (isLast && commonest(counts.atPrefix(word).keys()))
       || (word.length >= 4 && (commonest(swapped) ?? within(word, 1)))
       || (word.length >= 7 && within(word, 2));
-    return meant ? [meant] : (halves.find((parts) => parts.every((part) => counts.has(part))) ?? [word]);
+    return meant ? [meant] : (halves.find((parts) => parts.every((part) => counts.has(part))) ?? []);
   };
 }
 
@@ -106,9 +106,29 @@ function pageOf({ kind, url }) {
 }
 
 /**
- * Returns a function that finds the items for a search: the best first, and each page once.
+ * The answer to a search.
+ * @typedef {object} Results
+ * @property {Item[]} found The best first, and each page once.
+ * @property {string[]} unknown The words that no page contains, not even as the beginning of a word.
+ * @property {string} searched What was searched for instead.
+ */
+
+/**
+ * Returns the line above the results.
+ * @param {Results} results
+ * @param {number} shown The maximum number of results that are shown.
+ */
+export function summary({ found, unknown, searched }, shown) {
+  if (found.length === 0) return 'Nothing found. Try a topic, such as “leader” or “clock”.';
+  const all = found.length === 1 ? '1 result' : `${found.length} results`;
+  const count = found.length > shown ? `${shown} of ${all}` : all;
+  return unknown.length === 0 ? count : `Nothing found for “${unknown.join(' ')}”. ${count} for “${searched}”`;
+}
+
+/**
+ * Returns a function that finds the items for a search.
  * @param {Item[]} items
- * @returns {(typed: string) => Item[]}
+ * @returns {(typed: string) => Results}
  */
 export function createSearch(items) {
   const spell = createSpelling(items.flatMap((item) => FIELDS.map((field) => item[field])));
@@ -126,7 +146,9 @@ export function createSearch(items) {
     new Set(kind === 'Lesson' ? words.split(', ').map((phrase) => wordsOf(phrase).join(' ')) : []));
 
   return (typed) => {
-    const words = wordsOf(typed).flatMap((word, at, all) => spell(word, at === all.length - 1));
+    const meant = wordsOf(typed).map((word, at, all) => ({ word, known: spell(word, at === all.length - 1) }));
+    const unknown = meant.filter(({ word, known }) => !known.join('').startsWith(word)).map(({ word }) => word);
+    const words = meant.flatMap(({ known }) => known);
     const phrase = words.join(' ');
     const boostDocument = (/** @type {number} */ id) => (named[id].has(phrase) ? NAMED_WEIGHT : KIND_WEIGHTS[items[id].kind]);
     const found = index.search(termsOf(words).join(' '), { boostDocument }).map(({ id }) => items[id]);
@@ -134,6 +156,6 @@ export function createSearch(items) {
     // A system with exactly this title comes first, and a section with it stands for its page.
     const pages = new Set([...titled.filter(({ kind }) => kind === 'System'), ...found].map(pageOf));
     const best = new Map([...titled, ...found].reverse().map((item) => [pageOf(item), item]));
-    return [...pages].flatMap((page) => best.get(page) ?? []);
+    return { found: [...pages].flatMap((page) => best.get(page) ?? []), unknown, searched: phrase };
   };
 }
