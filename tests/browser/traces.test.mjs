@@ -38,13 +38,13 @@ async function said(app, pattern) {
   return status(app).innerText();
 }
 
-/** Drops a file onto the page. */
-async function drop(page, name, content) {
-  const files = await page.evaluateHandle(([called, text]) => {
+/** Drops a file onto the page, with further pairs of a name and a text. */
+async function drop(page, name, content, ...more) {
+  const files = await page.evaluateHandle((all) => {
     const given = new DataTransfer();
-    given.items.add(new File([text], called));
+    for (const [called, text] of all) given.items.add(new File([text], called));
     return given;
-  }, [name, content]);
+  }, [[name, content], ...more]);
   await page.dispatchEvent('#app', 'dragover', { dataTransfer: files });
   await page.dispatchEvent('#app', 'drop', { dataTransfer: files });
 }
@@ -123,6 +123,20 @@ test('a log is opened by dropping its file, with one execution of several', asyn
   await said(app, 'One host: x');
   await button(app, 'Show the diagram').click();
   await app().locator('.spacetime h2', { hasText: 'both.log two' }).waitFor();
+});
+
+test('logs that are dropped together are one log, which Find searches from its start', async ({ open, app, page }) => {
+  await open({ query: 'motion=reduce&autoplay=0', hash: '#/g/ping-first&t=300ms' });
+  const [a, b, c] = ['a', 'b', 'c'].map((host) => LOG.match(new RegExp(`^${host} \\{.*\\n.*\\n`, 'gm')).join(''));
+  await drop(page, 'a.log', a, ['notes.txt', 'No log.']);
+  await app().getByRole('region', { name: 'Notice' }).getByText(/Nothing was opened.*notes\.txt/).waitFor();
+
+  await drop(page, 'b.log', b, ['a.log', a], ['c.log', c]);
+  assert.match(await said(app, '5 events match'), /6 pairs of events are causally ordered; 4 pairs are concurrent/);
+  await button(app, 'Show the diagram').click();
+  await app().getByLabel('Find an event').fill('asks b');
+  await page.keyboard.press('Enter');
+  await app().getByLabel('Selected event').getByText('asks b').waitFor();
 });
 
 test('the library holds a recorded log', async ({ open, app }) => {
@@ -225,7 +239,11 @@ test('a history has initial values, and either meaning of a failed cas', async (
   await app().getByLabel('Initial values').fill('6');
   await said(app, /^Linearizable/);
   await app().getByLabel('A failed cas found another value').check();
-  await said(app, /^Not linearizable[^]*mismatch/);
+  await said(app, /^Not linearizable[^]*assumes that the initial values are 6[^]*mismatch/);
+
+  await drop(page, 'next.txt', '0 :invoke :read nil\n0 :ok :read nil\n');
+  assert.doesNotMatch(await said(app, /^Linearizable/), /assumes/);
+  assert.equal(await app().getByLabel('Initial values').inputValue(), '');
 });
 
 test('a history of several megabytes shows only the calls that contradict each other', async ({ open, app, page }) => {

@@ -48,6 +48,8 @@ pub struct LogText {
     pub text: Rc<str>,
     /// The user's regular expression for events. May be empty.
     pub expression: Expression,
+    /// How many files have been opened so far. The settings of one do not apply to the next.
+    pub opened: u32,
 }
 
 /// A change of the reader's choices.
@@ -131,6 +133,16 @@ impl DiagramState {
             }
         }
         None
+    }
+
+    /// The event from which a search starts: the selected one, or else the present event of the run. A
+    /// log has no present, so it is searched from its beginning, or backwards from its end.
+    pub fn origin(&self, player: &Player, back: bool) -> u64 {
+        self.selected.unwrap_or_else(|| match &self.log {
+            Some(log) if back => log.borrow().count() + 1,
+            Some(_) => 0,
+            None => player.session().step_count(),
+        })
     }
 
     /// Gives access to the trace that is shown: the log, or the run.

@@ -6,6 +6,9 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+/// The field for the initial values of a client history.
+pub const INITIAL_VALUES: &str = "initial values";
+
 /// The texts, by the names of their fields.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Unsent(Rc<BTreeMap<String, Rc<str>>>);

@@ -143,7 +143,13 @@ fn Editor(props: &EditorProps) -> Html {
             });
         })
     };
-    let ondrop = use_memo(is_course, |is_course| take(*is_course));
+    let ondrop = use_memo(is_course, |is_course| {
+        let (take, notice) = (take(*is_course), notice.setter());
+        Callback::from(move |files: Vec<File>| match &files[..] {
+            [file] => take.emit(file.clone()),
+            _ => notice.set(Some("Nothing was opened. Drop one file at a time.".to_string())),
+        })
+    });
     use_effect_with((*ondrop).clone(), |ondrop| {
         let listeners = watch_files(ondrop.clone());
         move || drop(listeners)
@@ -171,12 +177,12 @@ fn Editor(props: &EditorProps) -> Html {
             <main>
                 if has_form {
                     <Form text={text.clone()} review={review.clone()} {texts} {oncursor}
-                        oninput={change.reform(Change::Arrange)} removed={(*removed).clone()} onfile={(*ondrop).clone()} />
+                        oninput={change.reform(Change::Arrange)} removed={(*removed).clone()} onfile={take(is_course)} />
                 } else {
                     <TextArea text={text.clone()} review={review.clone()} {oncursor}
                         oninput={change.reform(|(text, input)| Change::Type(text, input))} />
                 }
-                <Preview key={is_course.to_string()} text={(*readable).clone()} {step} onfile={(*ondrop).clone()} />
+                <Preview key={is_course.to_string()} text={(*readable).clone()} {step} onfiles={(*ondrop).clone()} />
                 if pane == Pane::Handout {
                     <Handout draft={(*draft).clone()} review={review.clone()}
                         onoffer={change.reform(|()| Change::Share(Document::offered))} />

@@ -2,7 +2,8 @@
 //! that readers get.
 //!
 //! The frame posts `null` when it is ready, and the editor posts each text that can be shown, with
-//! the indices of a lesson and of its step, if the cursor is in one. A file that is dropped onto the frame is posted to the editor.
+//! the indices of a lesson and of its step, if the cursor is in one. Files that are dropped
+//! onto the frame are posted to the editor.
 
 use std::rc::Rc;
 
@@ -16,6 +17,7 @@ use yew::prelude::*;
 use super::reader::{mark_as_foreign, prepare, prepare_course};
 use super::{Show, ShowCourse};
 use crate::lesson::course::is_course;
+use crate::ui::components::files::listed;
 use crate::ui::hooks::browser;
 
 /// The address of the frame.
@@ -28,26 +30,28 @@ pub struct PreviewProps {
     pub text: AttrValue,
     /// The lesson and its step that are being edited.
     pub step: Option<(usize, usize)>,
-    /// Called with a file that is dropped onto the frame.
-    pub onfile: Callback<File>,
+    /// Called with the files that are dropped onto the frame.
+    pub onfiles: Callback<Vec<File>>,
 }
 
 /// The frame.
 #[component]
 pub fn Preview(props: &PreviewProps) -> Html {
     let frame = use_node_ref();
-    let effect = (frame.clone(), props.text.clone(), props.step, props.onfile.clone());
-    use_effect_with(effect, |(frame, text, step, onfile)| {
+    let effect = (frame.clone(), props.text.clone(), props.step, props.onfiles.clone());
+    use_effect_with(effect, |(frame, text, step, onfiles)| {
         let inner = frame.get().and_then(|it| Reflect::get(&it, &"contentWindow".into()).ok());
         let inner: Option<Window> = inner.map(JsCast::unchecked_into);
         let listener = inner.zip(browser::window()).map(|(inner, window)| {
             let [lesson, step] = [step.map(|it| it.0 as f64), step.map(|it| it.1 as f64)];
             let version = Array::of3(&text.as_str().into(), &lesson.into(), &step.into());
-            let onfile = onfile.clone();
+            let onfiles = onfiles.clone();
             post(&inner, &version);
             EventListener::new(&window, "message", move |event| {
-                match data_from(&inner, event).map(JsCast::dyn_into) {
-                    Some(Ok(file)) => onfile.emit(file),
+                match data_from(&inner, event).map(JsCast::dyn_into::<Array>) {
+                    Some(Ok(files)) => {
+                        onfiles.emit(files.iter().flat_map(JsCast::dyn_into).collect())
+                    }
                     Some(Err(data)) if data.is_null() => post(&inner, &version),
                     _ => {}
                 }
@@ -94,11 +98,12 @@ pub fn start(show: Show, show_course: ShowCourse) {
     };
     EventListener::new(&window, "message", receive).forget();
     post(&editor, &JsValue::NULL);
-    std::mem::forget(watch_files(Callback::from(move |file: File| post(&editor, &file))));
+    let forward = move |files: Vec<File>| post(&editor, &Array::from_iter(files));
+    std::mem::forget(watch_files(Callback::from(forward)));
 }
 
 /// Takes the files that are dropped anywhere onto the page, until the listeners are dropped.
-pub fn watch_files(onfile: Callback<File>) -> Option<[EventListener; 2]> {
+pub fn watch_files(onfiles: Callback<Vec<File>>) -> Option<[EventListener; 2]> {
     let window = browser::window()?;
     let handle = move |event: &Event| {
         let data = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer);
@@ -107,10 +112,8 @@ pub fn watch_files(onfile: Callback<File>) -> Option<[EventListener; 2]> {
         };
         event.prevent_default();
         event.stop_propagation();
-        if let Some(file) = data.files().and_then(|files| files.get(0))
-            && event.type_() == "drop"
-        {
-            onfile.emit(file);
+        if event.type_() == "drop" {
+            onfiles.emit(listed(data.files()));
         }
     };
     let options =

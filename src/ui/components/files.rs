@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::modules;
 use crate::formats::expression::is_log;
 use crate::formats::jepsen::is_history;
+use crate::formats::join::join;
 use crate::formats::picture;
 use crate::formats::{MAX_HISTORY, MAX_LOG};
 use crate::lesson::course::is_course;
@@ -58,11 +59,10 @@ pub fn listed(files: Option<FileList>) -> Vec<File> {
     (0..).map_while(|place| files.as_ref()?.get(place)).collect()
 }
 
-/// Opens the WASI modules among some files, and then a scenario or the first other one.
+/// Opens the WASI modules among some files, and then the others.
 pub fn open_files(store: &Store, files: Vec<File>) {
     let ends = |file: &File, ending| file.name().to_ascii_lowercase().ends_with(ending);
     let (wasm, others): (Vec<File>, _) = files.into_iter().partition(|file| ends(file, ".wasm"));
-    let other = others.into_iter().min_by_key(|file| !ends(file, ".scenario"));
     let store = store.clone();
     spawn_local(async move {
         let mut last = None;
@@ -70,12 +70,43 @@ pub fn open_files(store: &Store, files: Vec<File>) {
             let Some(module) = modules::load(&store, &file).await else { return };
             last = Some(module);
         }
-        match (other, last) {
-            (Some(file), _) => open_file(&store, file),
-            (None, Some(module)) => modules::open(&store, module),
-            (None, None) => {}
+        match (&others[..], last) {
+            ([], Some(module)) => modules::open(&store, module),
+            ([], None) => {}
+            ([file], _) => open_file(&store, file.clone()),
+            (files, _) => {
+                let names = Vec::from_iter(files.iter().map(File::name)).join(", ");
+                match read_logs(files).await {
+                    Ok(text) => store.send(Command::OpenLog(names.into(), text.into())),
+                    Err(why) => {
+                        store.send(Command::Dialog(None));
+                        store.send(Command::Notify(format!("Nothing was opened: {why}."), true));
+                    }
+                }
+            }
         }
     });
+}
+
+/// Reads several files as one log. Files of other kinds cannot be opened together.
+async fn read_logs(files: &[File]) -> Result<String, String> {
+    if files.iter().map(|file| file.size()).sum::<f64>() > MAX_LOG as f64 {
+        return Err(format!("several files may have at most {} MiB together", MAX_LOG >> 20));
+    }
+    let mut logs = Vec::new();
+    for file in files {
+        let (name, bytes) = (file.name(), JsFuture::from(file.array_buffer()).await);
+        let bytes = Uint8Array::new(&bytes.map_err(|_| format!("{name} cannot be read"))?).to_vec();
+        let text = encoding::decode_lossy(&bytes).into_owned();
+        if !text.trim().is_empty() && (is_history(&text) || !is_log(&text)) {
+            return Err(format!(
+                "only logs with vector clocks open together, and {name} is not one. Open one file at \
+                 a time"
+            ));
+        }
+        logs.push((name, text));
+    }
+    join(&logs)
 }
 
 /// Opens a file that was chosen or dropped onto the page: a scenario, a lesson, a link, a log, or

@@ -35,10 +35,10 @@ pub fn select(store: &Store, number: u64) {
     }
 }
 
-/// The event from which related ones are searched: the selected one, or the present one.
-fn current(store: &Store) -> u64 {
-    let selected = store.page().diagram.selected;
-    selected.unwrap_or_else(|| store.read(|player| player.session().step_count())).max(1)
+/// The event from which others are searched.
+fn origin(store: &Store, back: bool) -> u64 {
+    let page = store.page();
+    store.read(|player| page.diagram.origin(player, back))
 }
 
 /// The direction from an event to a related one.
@@ -60,7 +60,7 @@ pub enum Direction {
 
 /// Returns the event in a direction from the selected one, or the reason why there is none.
 pub fn neighbour(store: &Store, direction: Direction) -> Result<u64, &'static str> {
-    let here = current(store);
+    let here = origin(store, false).max(1);
     read(store, |trace| {
         let Some(entry) = trace.entry(here) else { return Err("Nothing has happened yet.") };
         let (first, last) = (here.saturating_sub(WITHIN).max(1), trace.count().min(here + WITHIN));
@@ -124,7 +124,8 @@ pub fn Search() -> Html {
         if wanted.is_empty() {
             return;
         }
-        let (here, back) = (current(&store), event.shift_key());
+        let back = event.shift_key();
+        let here = origin(&store, back);
         let found = read(&store, |trace| {
             let last = trace.count().min(here + WITHIN);
             let fits = |number: &u64| {

@@ -18,6 +18,7 @@ use crate::formats::jepsen::recording::{self, Counts, Reading};
 use crate::on_demand::{Part, part};
 use crate::player::limits::HISTORY_MEMORY;
 use crate::player::seek::Slice;
+use crate::player::unsent::INITIAL_VALUES;
 use crate::sim::memory;
 use crate::spec::Consistency;
 use crate::ui::components::choice::Choice;
@@ -31,9 +32,6 @@ const PAUSE_MS: u32 = 250;
 /// A history with up to this many calls is explained so soon that its verdict alone would flicker.
 const FEW_CALLS: usize = 100;
 
-/// The name of the initial values among the unsent texts.
-const INITIAL: &str = "initial values";
-
 /// What the reader has said about a history.
 #[derive(Clone, Default, PartialEq)]
 struct Settings {
@@ -42,6 +40,18 @@ struct Settings {
     /// Initial values, separated by spaces.
     initial: String,
     failed_cas_mismatches: bool,
+}
+
+impl Settings {
+    /// Names the settings that a verdict rests on. They may be left from a history that was pasted over.
+    fn assumptions(&self) -> Option<String> {
+        let initial = Some(self.initial.trim()).filter(|values| !values.is_empty());
+        let initial = initial.map(|values| format!("the initial values are {values}"));
+        let cas =
+            self.failed_cas_mismatches.then(|| "a failed cas found another value".to_string());
+        let all = Vec::from_iter(initial.into_iter().chain(cas));
+        (!all.is_empty()).then(|| format!("This assumes that {}.", all.join(", and that ")))
+    }
 }
 
 /// What is known about a history so far.
@@ -76,8 +86,9 @@ pub struct HistoryProps {
 pub fn History(props: &HistoryProps) -> Html {
     let settings = use_state(Settings::default);
     let unsent = use_unsent();
-    let initial = unsent.get(INITIAL).unwrap_or_default();
+    let initial = unsent.get(INITIAL_VALUES).unwrap_or_default();
     let all = Settings { initial: initial.clone(), ..(*settings).clone() };
+    let assumptions = all.assumptions();
     let verdict = use_verdict(props.text.clone(), all);
     let mut words = vec!["linearizable or serializable"];
     words.extend(Consistency::ALL.iter().map(|model| model.title));
@@ -86,7 +97,8 @@ pub fn History(props: &HistoryProps) -> Html {
         let settings = settings.clone();
         move |promise| settings.set(Settings { promise, ..(*settings).clone() })
     };
-    let oninput = move |event: InputEvent| unsent.set(INITIAL, &browser::event_value(&event));
+    let oninput =
+        move |event: InputEvent| unsent.set(INITIAL_VALUES, &browser::event_value(&event));
     let onchange = {
         let settings = settings.clone();
         let failed_cas_mismatches = !settings.failed_cas_mismatches;
@@ -111,17 +123,20 @@ pub fn History(props: &HistoryProps) -> Html {
                 {match verdict {
                     None => html! { <p><progress aria-label="Progress" />{" Checking the history…"}</p> },
                     Some(Err(why)) => html! { <p class="faults">{why}</p> },
-                    Some(Ok(verdict)) => show(&verdict),
+                    Some(Ok(verdict)) => show(&verdict, assumptions),
                 }}
             </div>
         </>
     }
 }
 
-fn show(Verdict { lines, calls, doing }: &Verdict) -> Html {
+fn show(Verdict { lines, calls, doing }: &Verdict, assumptions: Option<String>) -> Html {
     html! {
         <>
             <p><b>{lines.first().map(|line| with_code(line))}</b></p>
+            if let Some(assumptions) = assumptions {
+                <p>{assumptions}</p>
+            }
             if !calls.is_empty() {
                 {timeline(calls)}
             }

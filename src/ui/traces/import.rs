@@ -114,7 +114,7 @@ pub fn Import(props: &ImportProps) -> Html {
                 <p class="doc">{"This is the start of a long history. All of it is checked."}</p>
             }
             if *history {
-                <History text={log.text.clone()} />
+                <History key={log.opened} text={log.text.clone()} />
             } else {
                 <div class="ask expression">
                     {field("log-event", "Event pattern (RegExp)", &expression.event,

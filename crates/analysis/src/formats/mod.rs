@@ -14,6 +14,7 @@
 
 pub mod clock;
 pub mod expression;
+pub mod join;
 mod layout;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod matcher;

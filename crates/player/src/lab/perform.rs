@@ -14,6 +14,7 @@ use crate::shell::{Notice, Offer, Retry};
 use crate::source;
 use crate::spacetime::LogText;
 use crate::stage::StageCommand;
+use crate::unsent::INITIAL_VALUES;
 use interleave_model::types::NodeId;
 use interleave_model::view::stack;
 use interleave_scenario::limits::MAX_TIME;
@@ -126,7 +127,11 @@ impl Lab {
                 shell.announcement = "".into();
             }
             Command::OpenLog(title, text) => {
-                shell.log = Rc::new(LogText { title, text, ..LogText::default() });
+                // The initial values were those of the last history.
+                shell.unsent.set(INITIAL_VALUES.to_string(), None);
+                shell.notice = None;
+                let opened = shell.log.opened + 1;
+                shell.log = Rc::new(LogText { title, text, opened, ..LogText::default() });
                 self.show_dialog(Some(Dialog::Import));
             }
             Command::OpenModule(module) => {
