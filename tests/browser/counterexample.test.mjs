@@ -39,6 +39,21 @@ test('the search finds the violation of a flaw, and Back leaves its run', async 
   assert.doesNotMatch(await page.evaluate(() => globalThis.interleave.text()), /^flaw /m);
 });
 
+test('a rule that is off is named on the stage, and its switch leads to a counterexample', async ({ open, app, page }) => {
+  for (const protocol of ['clocks\nflaw clock_forgotten', 'raft nodes=3 clients=0\nflaw quorum_too_small']) {
+    await open({ query: 'motion=reduce' });
+    await page.evaluate((scenario) => globalThis.interleave.open(scenario), `interleave 1\n${protocol}\n`);
+    await app().locator('#stage').getByText(/^A rule is off/).waitFor();
+  }
+  await app().getByRole('tab', { name: 'Rules' }).click();
+  await app().locator('.rules .off').getByRole('button', { name: 'Find a counterexample…' }).click();
+  await button(app, 'Find a counterexample').click();
+  await answer(app).getByText(/both lead term \d/).waitFor();
+  // The answer was about the old choices.
+  await app().getByLabel('Quorum too small').uncheck();
+  await answer(app).getByText(/both lead/).waitFor({ state: 'detached' });
+});
+
 test('a search without a result reports its bounds', async (fixture) => {
   const { app } = fixture;
   await openSearch(fixture, CORRECT);

@@ -112,6 +112,7 @@ mod sharding;
 mod side_by_side;
 mod spacetime;
 mod sql;
+mod statements;
 mod syntax;
 mod tidy;
 mod time_and_snapshots;

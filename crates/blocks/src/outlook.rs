@@ -36,6 +36,10 @@ pub fn no_quorum(reach: Reach<'_>, members: u64, cannot: &str) -> Outlook {
         (0, _) => "no server is running".to_string(),
         (1, _) => format!("only {} is running", share(group, members, "server")),
         (_, 1) => "no two servers reach each other".to_string(),
+        // Some of them reach each other only through a third.
+        _ if nodes(group).iter().any(|member| reach.peers(*member) & group != group) => {
+            "too few servers reach each other".to_string()
+        }
         _ => format!("only {} reach each other", share(group, members, "server")),
     };
     Prospect::No.says(format!("{cannot}: {why}"))

@@ -1,5 +1,5 @@
 //! The foot of a stage: what concerns the whole run. It shows the protocol's remark, the first
-//! violation, and the faults that no picture above it shows.
+//! violation, the rules that are off, and the faults that no picture above it shows.
 
 use super::faults::Fault;
 use super::scale::SMALLEST;
@@ -7,6 +7,7 @@ use super::scene::Scene;
 use super::{Area, Colour, Element, Point, text};
 use interleave_model::view::{Cast, Remark};
 use interleave_scenario::thing::Part;
+use interleave_sim::explain;
 use interleave_sim::verdict::Verdict;
 
 /// The height of the line of faults.
@@ -29,12 +30,15 @@ pub struct Notices {
     pub remark: Option<Remark>,
     /// What happened at the first violation; empty if there is none.
     pub violation: String,
+    /// The rules that are off, in full and in brief.
+    pub rules_off: Option<[String; 2]>,
 }
 
 impl Notices {
     /// The notices of a scene.
     pub fn of(scene: &Scene) -> Notices {
-        Notices::new(scene.board.remark.as_ref(), &scene.verdicts, &scene.cast)
+        let notices = Notices::new(scene.board.remark.as_ref(), &scene.verdicts, &scene.cast);
+        Notices { rules_off: explain::rules_off(&scene.flaws), ..notices }
     }
 
     /// The notices of a moment.
@@ -45,7 +49,13 @@ impl Notices {
             remark: remark
                 .map(|it| Remark::new(cast.retell(&it.text), cast.retell(&it.detail), it.tone)),
             violation: first.map(|found| cast.sentence(&found.because)).unwrap_or_default(),
+            rules_off: None,
         }
+    }
+
+    /// Leaves out all but the rules that are off, which every picture names.
+    pub fn essential(self) -> Notices {
+        Notices { rules_off: self.rules_off, ..Notices::default() }
     }
 
     /// Keeps the longer of each kind of notice, so that a foot with room for them holds both.
@@ -57,6 +67,7 @@ impl Notices {
         if text::width(&other.violation, SIZE, true) > text::width(&self.violation, SIZE, true) {
             self.violation = other.violation;
         }
+        self.rules_off = other.rules_off;
     }
 
     /// The height that they need.
@@ -81,6 +92,11 @@ impl Notices {
                 if bold { line.bold() } else { line }.middle().fill(colour)
             });
             Element { children: lines.collect(), ..Element::group(Point::default()) }
+        };
+        let frame = |words: &str, top: f64, bottom: f64| {
+            let wide = text::width(words, SIZE, true).min(room) + 2.0 * MARGIN;
+            let at = Point::new(middle - wide / 2.0, top);
+            Element::rect(at, wide, bottom - top + BOX / 3.0 - 1.0).corner(6.0)
         };
 
         if let Some(remark) = &self.remark {
@@ -109,13 +125,23 @@ impl Notices {
             let top = y;
             y += BOX / 3.0;
             let lines = paragraph(&self.violation, (SIZE, true), Colour::Violated, &mut y);
-            let wide = text::width(&self.violation, SIZE, true).min(room) + 2.0 * MARGIN;
-            let at = Point::new(middle - wide / 2.0, top);
-            let ground = Element::rect(at, wide, y - top + BOX / 3.0 - 1.0).corner(6.0);
             out.extend([
-                ground.fill(Colour::ViolatedFill),
+                frame(&self.violation, top, y).fill(Colour::ViolatedFill),
                 lines.class("flag").of(Part::Violation.word()),
             ]);
+            y += BOX * 2.0 / 3.0;
+        }
+
+        // This notice never changes in a run. At the very bottom, the others do not move it.
+        if let Some([full, brief]) = &self.rules_off {
+            let fits = text::width(full, SIZE, true) <= room;
+            let words = if fits { full } else { &text::clip(brief, SIZE, false, 1.6 * room) };
+            let top = y;
+            y += BOX / 3.0;
+            let lines = paragraph(words, (SIZE, false), Colour::Ink, &mut y);
+            let frame = frame(words, top, y).fill(Colour::Paper);
+            let frame = frame.stroke(Colour::Violated, 1.25).dashed(4.0, 3.0);
+            out.extend([frame, lines.class("rules-off")]);
             y += BOX * 2.0 / 3.0;
         }
         (out, y)

@@ -14,7 +14,7 @@ use interleave_model::view::{Board, Card, Cast, Cell, Panel, Stack, Tone, Value}
 use interleave_sim::action::Delay;
 use interleave_sim::core::REQUEST;
 use interleave_sim::full_verdict::FullVerdict;
-use interleave_sim::info::{Info, StagePart};
+use interleave_sim::info::{FlawInfo, Info, StagePart};
 use interleave_sim::load::Slowdown;
 use interleave_sim::region::Region;
 use interleave_sim::session::{Call, Flight, LinkSnapshot, Loss, NodeSnapshot, Session};
@@ -58,7 +58,7 @@ pub struct Scene {
     pub verdicts: Rc<Vec<Verdict>>,
     /// The number of calls that the clients have made.
     pub calls: usize,
-    /// The latest call of each client.
+    /// The call that each client waits for, or else its latest one.
     pub last_calls: Rc<Vec<Call>>,
     /// The protocol's pictures of all servers together, with names in place of ids.
     pub pictures: Rc<Vec<Panel>>,
@@ -74,6 +74,8 @@ pub struct Scene {
     pub slow: Rc<Vec<(NodeId, Slowdown)>>,
     /// The rate at which requests arrive, in requests a second.
     pub rate: u32,
+    /// The flaws that are switched on.
+    pub flaws: Vec<&'static FlawInfo>,
 }
 
 /// Everything that drawings may show of a run at one moment.
@@ -217,6 +219,7 @@ impl FullScene {
         let scene = Scene {
             slow: Rc::new(slowdowns.filter(|(_, by)| *by != Slowdown::NONE).collect()),
             rate: truth.map_or(0, |truth| truth.rate()),
+            flaws: session.setup().params.active_flaws(session.info()),
             info: session.info(),
             names,
             title,
@@ -339,7 +342,12 @@ impl Scene {
             && !self.names.servers().any(is_joined)
     }
 
-    /// The latest call of a client.
+    /// Returns true if the flaw with this id is switched on.
+    pub fn has_flaw(&self, id: &str) -> bool {
+        self.flaws.iter().any(|flaw| flaw.id == id)
+    }
+
+    /// The call that a client waits for, or else its latest one.
     pub fn last_call(&self, client: NodeId) -> Option<&Call> {
         self.last_calls.iter().find(|call| call.client == client)
     }

@@ -3,11 +3,11 @@
 
 use std::rc::Rc;
 
-use super::scene::{FullScene, SharedNode};
+use super::scene::{FullScene, LinkPair, SharedNode};
 use interleave_model::sort::SortShort;
 use interleave_model::types::{NodeId, NodeNames};
 use interleave_model::view::writing::caseless;
-use interleave_model::view::{Card, CardLine, Cast, Field, Pins, Stack, Tone, stack};
+use interleave_model::view::{Card, CardLine, Cast, Field, Pins, Quorum, Stack, Tone, stack};
 use interleave_scenario::staging::Staging;
 use interleave_scenario::thing::{Part, Thing};
 use interleave_sim::session::{Flight, Loss, NodeSnapshot};
@@ -19,6 +19,10 @@ impl FullScene {
         let mut staged = self.clone();
         staged.stage_stacks(staging);
         staged.stage_messages(staging, caption);
+        staged.stage_quorums(staging);
+        if staging.hides_flaws {
+            staged.scene.flaws.clear();
+        }
         if staging.orders.is_empty() {
             return staged;
         }
@@ -45,6 +49,29 @@ impl FullScene {
             Rc::<NodeSnapshot>::make_mut(&mut node.0).view.quorums.clear();
         }
         staged
+    }
+
+    /// Removes each complete quorum that a fault has since broken up, unless the author shows it. Its
+    /// tally would say “enough” beside a status that counts too few servers.
+    fn stage_quorums(&mut self, staging: &Staging) {
+        for place in 0..self.nodes.len() {
+            let node = self.nodes[place].clone();
+            let is_reached = |member: &&NodeId| {
+                let is_cut = |link: &LinkPair| link.there.cut || link.back.cut;
+                self.node(**member).is_some_and(|it| it.up && !it.paused)
+                    && !self.link(node.id, **member).is_some_and(is_cut)
+            };
+            let stands = |quorum: &&Quorum| {
+                !quorum.reached()
+                    || quorum.members.iter().filter(is_reached).count() >= quorum.needed as usize
+            };
+            let kept = Vec::from_iter(node.view.quorums.iter().filter(stands).cloned());
+            if kept.len() < node.view.quorums.len()
+                && staging.wants(Some(node.id), Part::Quorum).is_none()
+            {
+                Rc::make_mut(&mut self.scene.nodes[place].0).view.quorums = kept;
+            }
+        }
     }
 
     /// Opens the stacks of which the author shows a replica behind the first, unless the reader has

@@ -63,6 +63,7 @@ impl Direction {
     pub fn staging_in(&self, things: &Things<'_>, phase: Phase) -> Result<Staging, String> {
         let phrases = read(self.all_marks(), things)?;
         let mut staging = Staging::default();
+        staging.hides_flaws = true;
         let obey = |staging: &mut Staging, orders: &[Order]| {
             orders.iter().try_for_each(|Order { shown, word, is_title }| {
                 staging.orders.push((*shown, things.order(*shown, word, *is_title)?));

@@ -34,10 +34,11 @@ pub fn latest(run: &mut dyn Session, server: Option<NodeId>) -> Option<Occasion>
 
 fn occasion(run: &dyn Session, event: Rc<Event>) -> Option<Occasion> {
     let all = run.rules();
-    let flaws = run.info().flaws.iter().zip(&run.setup().params.flaws);
-    let active: Vec<&str> = flaws.filter(|(_, on)| **on).map(|(flaw, _)| flaw.id).collect();
+    let flaws = run.setup().params.active_flaws(run.info());
     let mut fired = rules::fired(all, &event);
-    fired.retain(|it| !all[it.group].rules[it.rule].flaws.iter().any(|id| active.contains(id)));
+    fired.retain(|it| {
+        flaws.iter().all(|flaw| !all[it.group].rules[it.rule].flaws.contains(&flaw.id))
+    });
 
     let mut groups: Vec<usize> = fired.iter().map(|it| it.group).collect();
     groups.dedup();

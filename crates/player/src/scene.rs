@@ -69,8 +69,6 @@ pub struct Scene {
     pub branches: Vec<BranchRow>,
     /// The digest of the run up to here, while it is paused.
     pub digest: Option<u64>,
-    /// The active flaws, which the page would not show otherwise.
-    pub flaws: Vec<&'static str>,
     /// The index of this run, if two run side by side.
     pub lane: usize,
     /// The other run, with only the data that its stage needs.

@@ -117,6 +117,9 @@ fn Panel(props: &PanelProps) -> Html {
     let choices = use_state(|| Choices::new(scenario));
     let search = use_search();
     let running = matches!(search.status(), Status::Running);
+    // The answer is about the choices of its search, and goes when they change.
+    let searched = use_mut_ref(|| None);
+    let is_current = searched.borrow().as_ref() == Some(&*choices);
     let result = use_node_ref();
     // On a phone, the answer appears below the visible part of the dialog.
     use_effect_with(
@@ -135,6 +138,7 @@ fn Panel(props: &PanelProps) -> Html {
             if running {
                 return search.stop();
             }
+            searched.replace(Some((*choices).clone()));
             let mut scenario = scenario.clone();
             scenario.setup.params.flaws = choices.flaws.clone();
             search.start(Job { text: scenario.to_text(), plan: choices.plan() });
@@ -172,7 +176,9 @@ fn Panel(props: &PanelProps) -> Html {
                 }
             </div>
             <div role="status" id="find-answer" ref={result}>
-                {answer(&store, &search, choices.flaws.contains(&true))}
+                if is_current {
+                    {answer(&store, &search, choices.flaws.contains(&true))}
+                }
             </div>
         </>
     }

@@ -31,7 +31,7 @@ pub fn PropertyList(props: &PropertyListProps) -> Html {
             if !view.flaws.is_empty() {
                 <p class="remark">
                     <b>{"This run has a deliberate flaw."}</b>
-                    for flaw in view.info.flaws.iter().filter(|flaw| view.flaws.contains(&flaw.id)) {
+                    for flaw in &view.flaws {
                         {" "}{flaw.doc}
                     }
                 </p>

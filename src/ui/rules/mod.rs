@@ -10,6 +10,7 @@ use crate::player::tuning::Setting;
 use crate::protocols;
 use crate::sim::info::FlawInfo;
 use crate::sim::rules::{Fired, Rule, RuleGroup};
+use crate::ui::components::find_button::find_button;
 use crate::ui::components::switch::Switch;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, Store, View, use_store};
@@ -27,7 +28,8 @@ pub struct RulesProps {
     pub selection: Option<Selection>,
 }
 
-/// The groups of rules. Those of the latest event are open, and come first.
+/// The groups of rules. Those of the latest event are open, and come first. So is one with a rule
+/// that is off.
 #[component]
 pub fn Rules(props: &RulesProps) -> Html {
     let RulesProps { view, selection } = props;
@@ -93,7 +95,8 @@ fn Group(props: &GroupProps) -> Html {
         return Html::default();
     };
 
-    let usual = occasion.is_some() || *first;
+    let off = group.rules.iter().filter(|rule| is_off(view, rule)).count();
+    let usual = occasion.is_some() || *first || off > 0 && view.passage.is_none();
     let open = chosen.unwrap_or(usual);
     let toggle = {
         let chosen = chosen.setter();
@@ -108,7 +111,6 @@ fn Group(props: &GroupProps) -> Html {
     let fired = |rule: usize| {
         occasion.as_ref()?.fired.iter().find(|it| (it.group, it.rule) == (*index, rule))
     };
-    let off = group.rules.iter().filter(|rule| is_off(view, rule)).count();
     let place = occasion.as_ref().map(|Occasion { event, .. }| {
         let node = event.node.map_or(String::new(), |node| view.teller.name(node) + ", ");
         format!("{node}{} · ", describe::clock(event.at))
@@ -136,7 +138,7 @@ fn Group(props: &GroupProps) -> Html {
 }
 
 fn is_off(view: &Scene, rule: &Rule) -> bool {
-    rule.flaws.iter().any(|id| view.flaws.contains(id))
+    rule.flaws.iter().any(|id| view.has_flaw(id))
 }
 
 /// A rule with its values. A single flaw is a switch beside it; several have a line each.
@@ -159,7 +161,7 @@ fn rule(
         text.map(|text| html! { <small>{text}</small> })
     };
     let switch = |flaw: &FlawInfo, label: String| {
-        let is_kept = !view.flaws.contains(&flaw.id);
+        let is_kept = !view.has_flaw(flaw.id);
         let is_unused = is_kept && need(flaw).is_some();
         let (store, keep, id) = (store.clone(), keep.clone(), flaw.id);
         let onclick = move |_| {
@@ -198,6 +200,10 @@ fn rule(
                     <p><small>{"If off: "}{flaw.doc}</small>{unused(flaw)}</p>
                     {switch(flaw, format!("{} If off: {}", rule.text, flaw.doc))}
                 }
+            }
+            // A counterexample would replace the run of a lesson.
+            if off && !view.locked && view.passage.is_none() {
+                <p>{find_button(store)}</p>
             }
         </li>
     }

@@ -144,7 +144,8 @@ fn Field(props: &FieldProps) -> Html {
     let size = use_size(&store, live, &field, &canvas);
     let state = &shell.diagram;
     let (hosts, here) = read(&store, |trace| {
-        let here = state.selected.or(Some(view.step).filter(|step| *step > 0));
+        let present = if state.log.is_some() { 1 } else { view.step };
+        let here = state.selected.or(Some(present).filter(|step| *step > 0));
         let here = here.map(|number| describe_event(trace, number));
         (trace.hosts(), here.unwrap_or_else(|| "Nothing has happened yet".to_string()))
     });
@@ -153,7 +154,7 @@ fn Field(props: &FieldProps) -> Html {
         let size = (f64::from(stage.client_width()), f64::from(stage.client_height()));
         scale::of_stage(size, shell.presenting, view.staging.insists())
     });
-    let foot = stage.as_ref().filter(|_| view.staging.insists()).map(Element::client_width);
+    let foot = stage.as_ref().filter(|_| state.log.is_none()).map(Element::client_width);
     let foot = foot.map(|width| notices(view, f64::from(width) / scale));
     let mut lanes = Lanes::new(hosts.len(), &state.folded, (size.0 / scale, size.1 / scale));
     // The names take room from the canvas on the side that the direction chooses. So a canvas that is
@@ -245,9 +246,11 @@ fn Field(props: &FieldProps) -> Html {
     html! { <>{field}{foot.unwrap_or_default()}</> }
 }
 
-/// The remark and the notice of a violation, which an author's marks may mean.
+/// The rules that are off. If an author directs the picture, also the remark and the notice of a
+/// violation, which marks may mean.
 fn notices(view: &View, width: f64) -> Html {
     let notices = Notices::of(&view.staged);
+    let notices = if view.staging.insists() { notices } else { notices.essential() };
     let mut drawing = Drawing::new(width, notices.height(width), "Notices");
     drawing.push(notices.element(Area::new(width, drawing.height)));
     light(&mut drawing.elements, None, &view.staging.phrases);

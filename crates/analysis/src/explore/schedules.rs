@@ -116,7 +116,8 @@ impl Schedules {
         }
         setup.script.clear();
         setup.manual = true;
-        setup.network = LinkConditions { loss_ppm: 0, duplicate_ppm: 0, ..setup.network };
+        // Without a clock, only the order of a link matters.
+        setup.network = LinkConditions { fifo: setup.network.fifo, ..LinkConditions::default() };
         Cluster::new(kind, &setup, Watch::PROPERTIES).map_err(|(_, why)| why)?;
         let (entry, stage) = (scenario.entry, scenario.stage.clone());
         let gaps = GapRecorder::default();

@@ -12,6 +12,7 @@ use interleave_model::types::{MessageName, NodeId, NodeNames, Span, Time};
 use interleave_model::view::{Cast, writing};
 use interleave_scenario::action::print_action;
 use interleave_sim::action::Action;
+use interleave_sim::explain;
 use interleave_sim::info::{Importance, Info};
 use interleave_sim::kinds;
 use interleave_sim::session::{Flight, Session};
@@ -61,6 +62,9 @@ pub fn draw(
         }
         if runs.len() > 1 {
             text.push_str("    end\n");
+        }
+        if let Some([off, _]) = explain::rules_off(&run.setup().params.active_flaws(run.info())) {
+            drawn.push((0, lane.note(None, &wrap(&off))));
         }
         drawn.extend(lane.draw(*run, window));
     }

@@ -219,11 +219,7 @@ pub fn as_counterexample(scenario: &Scenario, violation: &Violation) -> Scenario
     scenario.title = match violation.kind {
         _ if scenario.entry.runs_code() => format!("{}: a counterexample", info.title),
         ViolationKind::Property(place) => {
-            format!(
-                "{}: {} is violated",
-                info.title,
-                info.properties[place].title.to_ascii_lowercase()
-            )
+            format!("{}: a run that violates “{}”", info.title, info.properties[place].title)
         }
         ViolationKind::History(promise) => {
             format!("{}: a history that is not {}", info.title, promise.info().title)

@@ -28,10 +28,9 @@ pub fn with_captions(scenario: &Scenario, violation: &Violation) -> Result<Scena
 }
 
 fn introduction(scenario: &Scenario) -> String {
-    let flaws = scenario.entry.info.flaws.iter().zip(&scenario.setup.params.flaws);
-    let mut flaws = flaws.filter(|(_, on)| **on).map(|(flaw, _)| flaw.doc);
+    let flaws = scenario.setup.params.active_flaws(scenario.entry.info);
     // With several flaws, it is not known which of them matter.
-    let only = flaws.next().filter(|_| flaws.next().is_none());
+    let only = flaws.first().filter(|_| flaws.len() == 1).map(|flaw| flaw.doc);
     let text = only.and_then(|doc| fitting(format!("{doc} This run shows what can go wrong.")));
     text.unwrap_or_else(|| {
         format!("This run of {} violates a property.", scenario.entry.info.title)

@@ -188,10 +188,11 @@ pub fn foot(scene: &Scene, area: Area, has_network: bool) -> Vec<Element> {
     if said.height(area.width) > room + 0.5 {
         said.remark = None;
     }
-    let said = (said.height(area.width) <= room + 0.5).then(|| said.element(area));
-    [notices::faults(&faults, area)]
+    if said.height(area.width) > room + 0.5 {
+        said = said.essential();
+    }
+    [notices::faults(&faults, area), said.element(area)]
         .into_iter()
-        .chain(said)
         .filter(|it| !it.children.is_empty())
         .collect()
 }

@@ -19,6 +19,7 @@ use interleave_model::on_demand::{Part, part};
 use interleave_model::spec::{self, Shortcut};
 use interleave_model::types::{NodeId, Span};
 use interleave_scenario::action::parse_action_in;
+use interleave_scenario::regions::without_captions;
 use interleave_scenario::units::{
     DELAY_FORM, SHARE_FORM, TIME_FORM, show_delay, show_share, show_signed,
 };
@@ -249,7 +250,11 @@ fn read_head(lab: &mut Lab, form: &mut FormState) -> Option<Command> {
         form.errors.push(UNCHANGED.to_string());
         return None;
     }
-    let Err(errors) = parsed else { return Some(Command::Rerun(new)) };
+    let errors = match parsed {
+        // The author's captions are about the old settings.
+        Ok(new) => return Some(Command::Rerun(without_captions(&document, new.until).to_string())),
+        Err(errors) => errors,
+    };
     for error in &errors {
         let own = form.fields.iter_mut().find(|field| {
             let span = document.find_head(field.place());

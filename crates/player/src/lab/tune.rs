@@ -132,7 +132,7 @@ mod tests {
             assert_eq!(lab.scene.captions.count, 0);
             assert!(lab.player.text().contains("# say 150ms \"Second.\""));
         }
-        assert_eq!(lab.scene.flaws, ["answer_unasked"]);
+        assert!(lab.scene.has_flaw("answer_unasked"));
         lab.send(flaw(false));
         assert_eq!(lab.player.text(), STORY);
     }
@@ -210,9 +210,7 @@ mod tests {
                 all.extend(others.map(|stop| Setting::Param(dial.param, stop.to_string())));
             }
             let flaws = lab.scene.info.flaws.iter();
-            all.extend(
-                flaws.map(|flaw| Setting::Flaw(flaw.id, !lab.scene.flaws.contains(&flaw.id))),
-            );
+            all.extend(flaws.map(|flaw| Setting::Flaw(flaw.id, !lab.scene.has_flaw(flaw.id))));
             for setting in all {
                 let changed = lab.open_tuned(&setting).map(|opened| opened.is_some());
                 assert_eq!(changed, Ok(true), "{}: {setting:?}", entry.id);

@@ -7,13 +7,14 @@ use std::rc::Rc;
 
 use super::narrator::LOOK_AHEAD_MS;
 use super::{MAX_RECOMPUTED, Player};
-use interleave_analysis::narration::commentary::{Commentary, is_background, moment};
-use interleave_analysis::narration::pacing::Caption;
+use interleave_analysis::narration::claim::Claim;
+use interleave_analysis::narration::commentary::{Comment, Commentary, is_background, moment};
+use interleave_analysis::narration::pacing::is_under_load;
 use interleave_model::types::{NodeId, Time};
 use interleave_sim::action::{Action, Scheduled, Target};
-use interleave_sim::navigate;
 use interleave_sim::session::{Outcome, Session};
 use interleave_sim::trace::{Event, EventKind};
+use interleave_sim::{explain, navigate};
 
 /// A run with its branch, the number of its actions, and the time of the one that is commented on.
 pub(super) type Subject = ((u32, u32), usize, Time);
@@ -33,6 +34,28 @@ impl Player {
         if self.playing && !self.is_guided() {
             self.hold_caption();
         }
+    }
+
+    /// Returns true if the sentence for a past event is still true.
+    pub(super) fn still_holds(&mut self, event: &Rc<Event>) -> bool {
+        let key = (self.run(), event.step);
+        if self.claims.as_ref().is_none_or(|(known, _)| *known != key) {
+            // Going back would run the user's code again, or cost too much in every frame.
+            let is_costly = self.runs_code() || self.races() || is_under_load(self.session());
+            if is_costly || event.notes.is_empty() {
+                return !explain::is_over(event, self.session());
+            }
+            let mut then = self.session().fork();
+            let claims = match then.approach(event.step, &mut (2 * MAX_RECOMPUTED)) {
+                true => {
+                    then.seek(event.step);
+                    Claim::of(event, &*then)
+                }
+                false => vec![Claim::Lasts(event.clone())],
+            };
+            self.claims = Some((key, claims));
+        }
+        self.claims.iter().flat_map(|(_, claims)| claims).all(|it| it.holds(self.session()))
     }
 
     fn subject(&self) -> Option<Subject> {
@@ -70,23 +93,24 @@ impl Player {
             None if self.keeps_silent(&event) => String::new(),
             None => self.teller().sentence(&event),
         };
+        let action = Comment::new(run.now(), &action, Claim::of(&event, &*run));
         let mut commentary =
-            Commentary::new(&*run, &action, &|| slice.is_longer_than(LOOK_AHEAD_MS));
-        if let Some(motto) = self.motto() {
-            let captions = &mut commentary.captions;
+            Commentary::new(&*run, action, &|| slice.is_longer_than(LOOK_AHEAD_MS));
+        if self.source.free_play.is_some() {
+            let comments = &mut commentary.comments;
             if let Some(answer) = self.answer(&mut *run.fork(), &event, commentary.until) {
-                captions.insert(captions.partition_point(|(at, _)| *at < answer.0), answer);
+                comments.insert(comments.partition_point(|it| it.at < answer.at), answer);
             }
-            // Each caption takes seconds to read. A message has to arrive meanwhile, or the run seems stuck.
-            let gap = moment(&*run);
-            captions.dedup_by(|later, earlier| later.0 < earlier.0 + gap);
-            *captions = with_motto(&mut *run, captions, &motto.text);
+            thin_out(comments, moment(&*run));
+            if let Some(motto) = self.motto() {
+                *comments = with_motto(&mut *run, comments, motto);
+            }
         }
         Some(commentary)
     }
 
     /// Runs ahead, and returns the caption for the answer to a request, if it comes by `until`.
-    fn answer(&mut self, run: &mut dyn Session, event: &Event, until: Time) -> Option<Caption> {
+    fn answer(&mut self, run: &mut dyn Session, event: &Event, until: Time) -> Option<Comment> {
         let EventKind::Action { action: Action::Request { client, op }, .. } = &event.kind else {
             return None;
         };
@@ -99,21 +123,37 @@ impl Player {
             Outcome::Refused { at, .. } => (at, "a refusal".to_string()),
             Outcome::Open | Outcome::Unknown { .. } => return None,
         };
-        Some((at, format!("{} gets {answer}.", self.teller().name(*client)).into()))
+        Some(Comment::new(
+            at,
+            &format!("{} gets {answer}.", self.teller().name(*client)),
+            Vec::new(),
+        ))
     }
 }
 
+/// Each caption takes seconds to read. A message has to arrive meanwhile, or the run seems stuck. So of
+/// two captions within `gap`, the later one is dropped, unless it is a major one.
+fn thin_out(comments: &mut Vec<Comment>, gap: Time) {
+    comments.dedup_by(|later, earlier| {
+        let is_close = later.at < earlier.at + gap;
+        if is_close && later.is_major && !earlier.is_major {
+            std::mem::swap(later, earlier);
+        }
+        is_close && !later.is_major
+    });
+}
+
 /// A system that works soon leaves a caption behind. Then a free play returns to its motto.
-fn with_motto(run: &mut dyn Session, captions: &[Caption], motto: &Rc<str>) -> Vec<Caption> {
+fn with_motto(run: &mut dyn Session, comments: &[Comment], motto: &str) -> Vec<Comment> {
     let (life, mut all) = (5 * moment(run), Vec::new());
-    for (nth, (at, text)) in captions.iter().enumerate() {
-        all.push((*at, text.clone()));
-        if captions.get(nth + 1).is_some_and(|(next, _)| *next < at + life * 3 / 2) {
+    for (nth, comment @ Comment { at, .. }) in comments.iter().enumerate() {
+        all.push(comment.clone());
+        if comments.get(nth + 1).is_some_and(|next| next.at < at + life * 3 / 2) {
             continue;
         }
         run.run_to(at + life, MAX_RECOMPUTED);
         if run.outlook().is_some_and(|outlook| outlook.is_promise()) {
-            all.push((at + life, motto.clone()));
+            all.push(Comment::new(at + life, motto, vec![Claim::Works]));
         }
     }
     all

@@ -24,6 +24,7 @@ use super::script::ParsedScript;
 use super::seek::{BATCH_SIZE, Progress, Seek, Slice, Stage, prepare};
 use super::source::{Opened, Shared, Source};
 use super::teller::Teller;
+use interleave_analysis::narration::claim::Claim;
 use interleave_analysis::narration::commentary::Commentary;
 use interleave_model::types::{MILLISECOND, Time};
 use interleave_scenario::limits::{MANUAL_STEP, MAX_TIME};
@@ -75,6 +76,8 @@ pub struct Player {
     pub(super) narration: Narration,
     /// The captions after the latest action that the author has not foreseen.
     commentary: Option<(commentary::Subject, Commentary)>,
+    /// The claims of the event that the caption tells of otherwise, with its run and its step.
+    claims: Option<(((u32, u32), u64), Vec<Claim>)>,
     transition: Option<Transition>,
     smooth: bool,
     looped: bool,
@@ -156,6 +159,7 @@ impl Player {
             stop_at,
             narration: Narration::new(),
             commentary: None,
+            claims: None,
             transition: None,
             smooth: true,
             looped: false,

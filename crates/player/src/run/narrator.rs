@@ -52,7 +52,9 @@ impl Player {
     /// Returns the captions at which playback holds. A lesson sets its own pace.
     fn held_captions(&self) -> Vec<Caption> {
         let commentary = self.commentary().filter(|_| !self.is_guided());
-        let mut captions = [self.says(), commentary.map_or(&[], |it| &it.captions)].concat();
+        let mut captions = self.says().to_vec();
+        let comments = commentary.iter().flat_map(|it| &it.comments);
+        captions.extend(comments.map(|it| (it.at, it.text.clone())));
         if let Some(passage) = self.passage() {
             let end = self.stop_at.unwrap_or(MAX_TIME);
             captions.retain(|(at, _)| *at <= end && passage.has_caption_at(*at));
@@ -131,6 +133,7 @@ impl Player {
         }
         let Some((passage, own)) = &self.narration.guide else { return staging };
         staging = staging.then(own);
+        staging.hides_flaws = true;
         // With other code or other actions, the step's words would point at the wrong things.
         if passage.is_open_to_code(self.session()) && self.narration.guided_run != self.run().0 {
             staging.phrases.clear();
@@ -207,8 +210,8 @@ impl Player {
     /// Returns whether the last caption has been read and the run is at its end.
     pub fn ended(&self) -> bool {
         let end = self.source().stop_time().unwrap_or(MAX_TIME);
-        let comment = self.commentary().and_then(|commentary| commentary.captions.last());
-        let end = comment.map_or(end, |(at, _)| end.max(at + 1));
+        let comment = self.commentary().and_then(|commentary| commentary.comments.last());
+        let end = comment.map_or(end, |comment| end.max(comment.at + 1));
         // By hand, no time passes after the last move.
         let is_over = || self.session().now() >= end || self.is_by_hand() && !self.can_turn(true);
         !self.says().is_empty() && !self.has_caption_ahead() && is_over()

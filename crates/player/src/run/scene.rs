@@ -7,6 +7,7 @@ use crate::passage::Sequel;
 use crate::scene::{BranchRow, Caption, Captions, Scene, SharedNode};
 use crate::seek::{BATCH_SIZE, Slice};
 use crate::teller::Teller;
+use interleave_analysis::narration::claim::Claim;
 use interleave_analysis::narration::commentary::Commentary;
 use interleave_analysis::narration::pacing::is_under_load;
 use interleave_draw::{self as draw, scene::refresh};
@@ -52,7 +53,10 @@ impl Player {
         self.comment();
         let event = self.present_event();
         let (teller, end) = (self.teller(), self.end_time());
-        let caption = self.caption(&teller).or_else(|| self.motto());
+        let caption = self.caption(&teller).or_else(|| {
+            let motto = self.motto().filter(|_| Claim::Works.holds(self.session()))?;
+            Some(Caption { text: motto.clone(), written: false })
+        });
         let staging = Rc::new(self.staging(caption.as_ref().is_some_and(|it| it.written)));
         let (said, passage) = (caption.clone().map(|it| it.text), self.passage().cloned());
         let opened = self.opened.clone();
@@ -116,7 +120,7 @@ impl Player {
     }
 
     /// Returns true while the speed leaves no more than a glimpse of each message.
-    fn races(&self) -> bool {
+    pub(super) fn races(&self) -> bool {
         let setup = self.session().setup();
         let longest = setup.slowest_link(setup.network).delay.longest() as f64;
         match self.narrated() {
@@ -256,31 +260,29 @@ impl Player {
             return Some(Caption { text, written: false });
         }
         let covers = |span: &&Commentary| {
-            let last =
-                span.captions.last().filter(|_| !is_guided).map_or(span.until, |(at, _)| *at);
+            let last = span.comments.last().filter(|_| !is_guided).map_or(span.until, |it| it.at);
             event.as_ref().is_none_or(|event| event.at <= last)
         };
-        let comments = self.commentary().filter(covers).map_or(&[][..], |span| &span.captions);
-        let comment = comments.iter().rfind(|(at, _)| *at <= now);
+        let comments = self.commentary().filter(covers).map_or(&[][..], |span| &span.comments);
+        let comment = comments.iter().rfind(|it| it.at <= now).cloned();
         // A fault or violation after the last comment is newer information.
         let is_newer = |event: &Rc<Event>| {
             let is_news = !event.broke.is_empty() || matches!(event.kind, EventKind::Action { .. });
-            comment.map_or(is_news || !is_guided, |(at, _)| is_news && event.at > *at)
+            comment.as_ref().map_or(is_news || !is_guided, |it| is_news && event.at > it.at)
         };
         let text = match event.filter(is_newer) {
-            Some(event) if explain::is_over(&event, self.session()) => return None,
             Some(event) if self.keeps_silent(&event) => return None,
             Some(event) if self.source.free_play.is_some() && is_routine(&event) => return None,
+            Some(event) if !self.still_holds(&event) => return None,
             Some(event) => teller.sentence(&event).into(),
-            None => comment?.1.clone(),
+            None => comment.filter(|it| it.holds(self.session()))?.text,
         };
         (!text.is_empty()).then_some(Caption { text, written: false })
     }
 
-    /// The opening caption of a free play, which holds at any time.
-    pub(super) fn motto(&self) -> Option<Caption> {
-        let (_, text) = self.source.says.first().filter(|_| self.source.free_play.is_some())?;
-        Some(Caption { text: text.clone(), written: false })
+    /// The opening caption of a free play, which holds as long as its system works.
+    pub(super) fn motto(&self) -> Option<&Rc<str>> {
+        self.source.free_play.and(self.source.says.first()).map(|(_, text)| text)
     }
 
     /// Returns true if a lesson has no caption for an event: a command that its engine has no words for.
@@ -335,8 +337,6 @@ fn lane_scene(
 ) -> Scene {
     let mut drawing = draw::FullScene::new(session, title, snapshots.to_vec(), pictures.clone());
     Rc::make_mut(&mut drawing.scene.board).opened = opened.to_vec();
-    let flags = &session.setup().params.flaws;
-    let flaws = session.info().flaws.iter().zip(flags).filter(|(_, on)| **on);
     Scene {
         staged: drawing.staged(staging, caption),
         drawing,
@@ -362,7 +362,6 @@ fn lane_scene(
         captions: Captions::default(),
         branches: Vec::new(),
         digest: None,
-        flaws: flaws.map(|(flaw, _)| flaw.id).collect(),
         lane: 0,
         beside: None,
     }

@@ -21,6 +21,8 @@ pub struct Staging {
     pub orders: Vec<(bool, Thing)>,
     /// The marked words of the present text.
     pub phrases: Vec<Phrase>,
+    /// True in a lesson. Its text tells of a rule that is off, or asks the learner to find it.
+    pub hides_flaws: bool,
 }
 
 /// Words of a text, and the things that light up with them.
@@ -84,6 +86,7 @@ impl Staging {
     pub fn then(mut self, later: &Staging) -> Staging {
         self.orders.extend_from_slice(&later.orders);
         self.phrases.extend_from_slice(&later.phrases);
+        self.hides_flaws |= later.hides_flaws;
         self
     }
 

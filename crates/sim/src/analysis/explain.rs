@@ -6,13 +6,14 @@ use crate::contract::session::Session;
 use crate::description::action::{
     Action, Delay, Direction, LinkChange, MessageRef, Rule, RuleEffect, Target,
 };
-use crate::description::info::{Importance, Info, MarkKind};
+use crate::description::info::{FlawInfo, Importance, Info, MarkKind};
 use crate::description::load::{Inbox, Load, Slowdown, show_bandwidth};
 use crate::description::statement;
 use crate::description::verdict::Verdict;
 use crate::machine::trace::{Event, EventKind, Note};
 use interleave_model::spec::RANDOM;
 use interleave_model::types::{MILLISECOND, NodeNames, Span, Time};
+use interleave_model::view::Tone;
 
 /// Marked events closer together than this belong to one burst.
 const BURST: Time = 50 * MILLISECOND;
@@ -46,8 +47,16 @@ pub fn latest(session: &mut dyn Session) -> Option<Rc<Event>> {
     events.max_by_key(|event| (importance(event, info), event.step))
 }
 
-/// Returns true if the run has undone the fault that an event tells of.
+/// Returns true if the run has undone the fault that an event tells of, or if the node that it has
+/// put in charge no longer is.
 pub fn is_over(event: &Event, run: &dyn Session) -> bool {
+    let told = main_note(event, run.info()).filter(|_| event.broke.is_empty());
+    if let (Some(node), Some(note), Some((gains, _))) = (event.node, told, run.info().authority)
+        && note.id == gains
+    {
+        let node = run.node(node);
+        return !node.up || node.view.tone != Tone::Leading;
+    }
     match &event.kind {
         EventKind::Action { action: Action::Pause { length: Some(length), .. }, .. } => {
             run.now() >= event.at.saturating_add(*length)
@@ -100,6 +109,19 @@ pub fn fault(action: &Action, names: NodeNames) -> Option<String> {
         _ => return None,
     };
     Some(self::action(action, names) + end)
+}
+
+/// Says which rules are off: with what the protocol does instead, and by the names of the flaws
+/// alone. `None` without flaws.
+pub fn rules_off(flaws: &[&FlawInfo]) -> Option<[String; 2]> {
+    let (off, noun) = match flaws.len() {
+        0 => return None,
+        1 => ("A rule is off".to_string(), "flaw"),
+        count => (format!("{count} rules are off"), "flaws"),
+    };
+    let docs = Vec::from_iter(flaws.iter().map(|flaw| flaw.doc)).join(" ").replace('`', "");
+    let names = Vec::from_iter(flaws.iter().map(|flaw| flaw.id)).join(", ").replace('_', " ");
+    Some([format!("{off}. {docs}"), format!("{off} ({noun}: {names})")])
 }
 
 /// Says what an action does, in a sentence without its full stop.

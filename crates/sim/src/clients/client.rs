@@ -360,9 +360,10 @@ impl Client {
         self.calls.iter().map(|call| call.shown(self.names.host(self.me)))
     }
 
-    /// The last call.
+    /// The call that it waits for, or else its last one. Calls that wait for their turn do not count.
     pub fn last_call(&self) -> Option<Call> {
-        self.calls.last().map(|call| call.shown(self.me))
+        let pending = self.pending_call().and_then(|call| self.calls.get(call));
+        pending.or(self.calls.last()).map(|call| call.shown(self.me))
     }
 
     /// The call that it waits for, if any.

@@ -33,7 +33,7 @@ pub trait AnyClients {
     /// Returns the calls of all clients.
     fn calls(&self) -> Vec<Call>;
 
-    /// The number of calls, and the last one of each client.
+    /// The number of calls, and the [`Client::last_call`] of each client.
     fn last_calls(&self) -> (usize, Vec<Call>);
 
     /// A client.

@@ -260,7 +260,7 @@ pub trait Session {
         self.calls().into_iter().filter_map(latency).collect()
     }
 
-    /// The number of calls, and the last one of each client.
+    /// The number of calls, and for each client the call that it waits for, or else its last one.
     fn last_calls(&self) -> (usize, Vec<Call>);
 
     /// The consistency that clients are promised.

@@ -127,11 +127,11 @@ interleave_sim::properties! {
 
 interleave_sim::notes! {
     pub(super) enum Note {
-        /// A process has heard a majority report one value.
+        /// A process has heard enough reports of one value.
         Proposed = "proposed" {
             importance: Step,
             text: "{0} in round {1}",
-            plain: "{node} has heard a majority report {0} in round {1}, so it proposes {0}.",
+            plain: "{node} has heard {2} report {0} in round {1}, so it proposes {0}.",
         },
         /// No value has a majority in the reports that a process has heard first.
         NoMajority = "no_majority" {

@@ -72,7 +72,14 @@ impl BenOr {
     ) {
         let proposal = self.round.propose(reports);
         match proposal {
-            Some(_) => cx.report(Note::Proposed, || [sign(proposal).into(), stage.round.into()]),
+            Some(_) => cx.report(Note::Proposed, || {
+                let (count, all) = (reports.count(proposal), self.round.processes);
+                let who = match 2 * count > all {
+                    true => "a majority".to_string(),
+                    false => format!("only {count} of {all} processes"),
+                };
+                [sign(proposal).into(), stage.round.into(), who.into()]
+            }),
             None => cx.report(Note::NoMajority, || [stage.round.into()]),
         }
         process.shown.proposal = proposal;

@@ -88,7 +88,7 @@ interleave_sim::flaws! {
                 Property::StateMachineSafety,
             ],
         },
-        /// Half of the servers, rounded down, count as a majority.
+        /// Half of the servers, rounded down, count as a quorum.
         QuorumTooSmall = "quorum_too_small" {
             source: "§2.2: any two majorities have at least one acceptor in common",
             caught_by: [

@@ -104,7 +104,10 @@ pub(super) fn remark(paxos: &Paxos, servers: &Servers<'_, Paxos>) -> Option<Rema
 
     let Some((ballot, value)) = chosen.next() else { return shared_ballot(servers) };
     if let Some((_, other)) = chosen.find(|(_, other)| *other != value) {
-        let text = format!("{value} and {other} are chosen");
+        let text = match chosen.any(|(_, third)| third != value && third != other) {
+            true => format!("{value}, {other} and more are chosen"),
+            false => format!("{value} and {other} are chosen"),
+        };
         return Some(Remark::new(text, format!("each by a {quorum}"), Tone::Violated));
     }
     let detail = match servers.states.iter().any(|state| state.learned.is_some()) {

@@ -23,14 +23,14 @@ fn outlook(paxos: &Paxos, servers: &Servers<'_, Paxos>, reach: Reach<'_>) -> Out
         return Prospect::No.says("No ballot can start: no proposer is running");
     };
 
+    let is_safe = paxos.quorums.intersect() && !paxos.flaws.break_agreement();
     let learned = |node: NodeId| Some((node, servers.states[node.index()].learned.as_ref()?));
     if let Some((node, value)) =
         proposers().find_map(learned).filter(|_| paxos.remembers && servers.names.clients > 0)
     {
-        let text = format!(
-            "The decision stands: {} answers every proposal with {value}",
-            servers.names.name(node)
-        );
+        let stands = if is_safe { "The decision stands: " } else { "" };
+        let text =
+            format!("{stands}{} answers every proposal with {value}", servers.names.name(node));
         return promise(paxos, reach, node, text);
     }
     let (name, share) = (servers.names.name(best), share(reach.peers(best), acceptors, "acceptor"));
@@ -38,7 +38,7 @@ fn outlook(paxos: &Paxos, servers: &Servers<'_, Paxos>, reach: Reach<'_>) -> Out
         return Prospect::No
             .says(format!("No new ballot can succeed: {name} reaches only {share}"));
     }
-    let text = match card::remark(paxos, servers).filter(|it| it.tone == Tone::Settled) {
+    let text = match card::remark(paxos, servers).filter(|it| is_safe && it.tone == Tone::Settled) {
         Some(chosen) => {
             format!("A ballot can only confirm that {}: {name} reaches {share}", chosen.text)
         }
@@ -55,7 +55,8 @@ fn promise(paxos: &Paxos, reach: Reach<'_>, proposer: NodeId, text: String) -> O
     for server in names.servers().filter(|it| peers & !paxos.roles.proposers & bit(*it) != 0) {
         let target = paxos.roles.proposer(server.0).unwrap_or(proposer);
         if names.clients > 0 && peers & paxos.roles.proposers & !first(target.0) == 0 {
-            return outlook.but(&format!("not through {}", names.name(server)));
+            let [server, target] = [server, target].map(|node| names.name(node));
+            return outlook.but(&format!("{server} sends clients to {target}"));
         }
     }
     outlook

@@ -79,7 +79,7 @@ interleave_sim::flaws! {
             source: "§2.2, P2c: the value of the highest-numbered proposal among the responses",
             caught_by: [Property::ChosenForEver, Property::Agreement],
         },
-        /// Half of the acceptors, rounded down, count as a majority.
+        /// Half of the acceptors, rounded down, count as a quorum.
         QuorumTooSmall = "quorum_too_small" {
             source: "§2.2: any two majorities have at least one acceptor in common",
             caught_by: [Property::LearnedIsChosen, Property::ChosenForEver, Property::Agreement],
@@ -203,7 +203,7 @@ interleave_sim::notes! {
         Restored = "restored" {
             importance: Detail,
             text: "promise {0} and round {1} were kept",
-            plain: "{node} starts with the promise and the value stored on its disk.",
+            plain: "{node} starts with {2} stored on its disk.",
         },
         /// A proposer begins a ballot (phase 1).
         Prepared = "prepared" {
@@ -223,11 +223,11 @@ interleave_sim::notes! {
             text: "{0}: {1} is promised",
             plain: "{node} refuses ballot {0}, because it has promised ballot {1}.",
         },
-        /// A quorum has promised, and no value was accepted before.
+        /// A quorum has promised, and the proposer proposes its own value.
         ValueFree = "value_free" {
             importance: Turn,
-            text: "no value was accepted: proposes {0} for {1}",
-            plain: "{node} has not heard of any accepted value, so it is free to propose {0}.",
+            text: "{2}: proposes {0} for {1}",
+            plain: "{node} {3}, so it is free to propose {0}.",
             mark: Leadership,
         },
         /// A proposer must propose a value that was accepted before.

@@ -254,7 +254,13 @@ impl Protocol for Paxos {
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Paxos>) {
         let (promised, round) = (state.promised, state.round);
         if round > 0 || !promised.is_none() {
-            cx.report(Note::Restored, || [promised.into(), round.into()]);
+            let kept = match (self.flaws.promise_forgotten, self.flaws.accepted_forgotten) {
+                (false, false) => "the promise and the value",
+                (false, true) => "only the promise",
+                (true, false) => "only the value",
+                (true, true) => "neither a promise nor a value",
+            };
+            cx.report(Note::Restored, || [promised.into(), round.into(), kept.into()]);
         }
         if self.roles.learns(state.me) {
             cx.set_timer(Timer::Ask, self.ask.0, self.ask.1);

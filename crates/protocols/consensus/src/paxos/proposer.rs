@@ -136,7 +136,13 @@ impl Paxos {
             }
             (None, Some(client_value)) => {
                 let value = client_value.clone();
-                cx.report(Note::ValueFree, || [value.clone().into(), ballot.into()]);
+                let [brief, why] = match state.highest {
+                    None => ["no value was accepted", "has not heard of any accepted value"],
+                    Some(_) => ["an accepted value is ignored", "ignores the accepted value"],
+                };
+                cx.report(Note::ValueFree, || {
+                    [value.clone().into(), ballot.into(), brief.into(), why.into()]
+                });
                 value
             }
             (None, None) if self.flaws.value_invented => PLACEHOLDER.into(),

@@ -111,12 +111,19 @@ impl Journal {
     /// Records that the acceptor has promised a ballot or accepted a value.
     fn note(&mut self, ballot: Ballot, value: Option<Text>) {
         let known = Rc::make_mut(&mut self.0);
-        match known.iter_mut().find(|(other, _)| *other == ballot) {
+        // With a flaw, a ballot can have two values. Both count.
+        let is_same = |old: &Option<Text>| old.is_none() || value.is_none() || *old == value;
+        match known.iter_mut().find(|(other, old)| *other == ballot && is_same(old)) {
             Some((_, old)) => *old = value.or(old.take()),
             None => known.push((ballot, value)),
         }
         if known.len() > JOURNAL_MAX {
-            known.remove(0);
+            // The picture must not forget that a value is chosen. So old promises go first, and the
+            // first acceptance of each value goes last.
+            let is_repeated = |at: &usize| known[..*at].iter().any(|it| it.1 == known[*at].1);
+            let promise = (0..JOURNAL_MAX / 2).find(|at| known[*at].1.is_none());
+            let at = promise.or_else(|| (0..JOURNAL_MAX / 2).find(is_repeated));
+            known.remove(at.unwrap_or(0));
         }
     }
 }

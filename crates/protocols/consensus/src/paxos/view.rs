@@ -48,7 +48,8 @@ fn quorums(paxos: &Paxos, state: &State) -> Vec<Quorum> {
     let (what, bits, size) = match state.phase {
         Phase::Idle => return Vec::new(),
         Phase::Prepare => ("promises", state.promises, paxos.quorums.phase1),
-        Phase::Accept => ("acceptances", state.acceptances(state.ballot), paxos.quorums.phase2),
+        // More acceptors may have accepted than the proposer has heard from.
+        Phase::Accept => ("confirmations", state.acceptances(state.ballot), paxos.quorums.phase2),
     };
     let what = format!("{what} for ballot {}", state.ballot);
     let (members, needed) = (nodes(bits), paxos.quorum(size));
@@ -151,40 +152,46 @@ pub(super) fn ladder(paxos: &Paxos, servers: &Servers<'_, Paxos>) -> Panel {
 
 fn rung(paxos: &Paxos, servers: &Servers<'_, Paxos>, ballot: Ballot) -> MatrixRow {
     let acceptors = nodes(paxos.roles.acceptors);
+    // The values that a node has accepted in this ballot, if it has heard of the ballot. With a flaw,
+    // there can be several.
     let at = |state: &State| {
-        let known = state.journal.0.iter().find(|(other, _)| *other == ballot)?;
-        Some(known.1.clone())
+        let mut known = state.journal.0.iter().filter(|(other, _)| *other == ballot).peekable();
+        known.peek()?;
+        Some(Vec::from_iter(known.filter_map(|(_, value)| value.clone())))
     };
-    // A value is chosen if a quorum accepted it in this ballot. With a flaw, a ballot can have
-    // two values.
-    let cells: Vec<Option<Option<Text>>> =
+    let cells: Vec<Option<Vec<Text>>> =
         acceptors.iter().map(|node| at(&servers.states[node.index()])).collect();
-    let accepted = |value: &Text| {
-        let same =
-            cells.iter().filter(|cell| cell.as_ref().is_some_and(|v| v.as_ref() == Some(value)));
-        same.count() as u32
-    };
-    let mut values = cells.iter().flatten().flatten();
-    let first = values.clone().next();
-    let chosen = values.find(|value| accepted(value) >= paxos.quorums.phase2);
+    let values = || cells.iter().flatten().flatten();
+    let mut chosen: Vec<Text> = Vec::new();
+    for value in values() {
+        let count = values().filter(|other| *other == value).count() as u32;
+        if count >= paxos.quorums.phase2 && !chosen.contains(value) {
+            chosen.push(value.clone());
+        }
+    }
     let proposer =
         servers.states.iter().find(|it| ballot.node == Some(it.me) || it.claims.used == ballot);
     let proposed = proposer.filter(|it| it.ballot == ballot).and_then(|it| it.proposed.as_ref());
-    let label = match (chosen, proposed.or(first)) {
-        (Some(value), _) => format!("ballot {ballot}: {value} chosen"),
-        (None, Some(value)) => format!("ballot {ballot}: {value}"),
-        (None, None) => format!("ballot {ballot}"),
+    let label = match proposed.or(values().next()) {
+        _ if !chosen.is_empty() => format!("ballot {ballot}: {} chosen", chosen.join(" and ")),
+        Some(value) => format!("ballot {ballot}: {value}"),
+        None => format!("ballot {ballot}"),
     };
-    let spot = |(node, cell): (NodeId, &Option<Option<Text>>)| {
-        let cell = cell.as_ref()?;
-        let name = servers.names.name(node);
-        let (label, detail, tone) = match cell {
-            Some(value) => (
-                format!("accepted {value}"),
-                format!("{name} accepted {value} at {ballot}"),
-                if Some(value) == chosen { Tone::Settled } else { Tone::Leading },
+    let spot = |(node, cell): (NodeId, &Option<Vec<Text>>)| {
+        let (name, values) = (servers.names.name(node), cell.as_ref()?);
+        let (label, detail, tone) = match values.join(", ") {
+            _ if values.is_empty() => {
+                ("promised".to_string(), format!("{name} promised {ballot}"), Tone::Neutral)
+            }
+            listed => (
+                format!("accepted {listed}"),
+                format!("{name} accepted {listed} at {ballot}"),
+                match &chosen[..] {
+                    [_, _, ..] => Tone::Violated,
+                    [value] if values.contains(value) => Tone::Settled,
+                    _ => Tone::Leading,
+                },
             ),
-            None => ("promised".to_string(), format!("{name} promised {ballot}"), Tone::Neutral),
         };
         let spot = Spot::new(ballot.generation() << 8 | u64::from(node.0), label);
         Some(spot.detail(detail).generation(ballot.generation()).tone(tone).of(Pointer::Node(node)))

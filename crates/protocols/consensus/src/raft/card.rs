@@ -165,8 +165,8 @@ fn with_counts(card: Card, raft: &Raft, state: &State) -> Card {
     }
     let voters = configuration.voters.count_ones();
     let needed = (raft.quorum)(voters);
-    let majority = format!("majority: {needed} of {voters}");
-    let card = card.on_request("majority", CardLine::Text(majority, Tone::Neutral));
+    let size = format!("{}: {needed} of {voters}", raft.quorum_word());
+    let card = card.on_request("majority", CardLine::Text(size, Tone::Neutral));
     if !raft.check_quorum {
         return card;
     }

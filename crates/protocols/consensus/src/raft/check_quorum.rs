@@ -32,7 +32,8 @@ impl Raft {
         if self.is_quorum(state, state.extras.answered) {
             return self.await_quorum(state, cx);
         }
-        cx.report(Note::QuorumLost, || []);
-        self.resign(state, "gets no answer from a majority", cx);
+        let quorum = self.quorum_word();
+        cx.report(Note::QuorumLost, || [quorum.into()]);
+        self.resign(state, &format!("gets no answer from a {quorum}"), cx);
     }
 }

@@ -70,7 +70,7 @@ impl Raft {
     }
 
     /// Leaders: steps down without having seen a higher term, because of what it `does`.
-    pub(super) fn resign(&self, state: &mut State, does: &'static str, cx: &mut Cx<'_, Raft>) {
+    pub(super) fn resign(&self, state: &mut State, does: &str, cx: &mut Cx<'_, Raft>) {
         let term = state.current_term;
         cx.report(Note::SteppedDown, || {
             ["leader".into(), term.into(), "resigns".into(), does.into()]
@@ -244,7 +244,7 @@ impl Raft {
     pub(super) fn announce_victory(&self, state: &mut State, cx: &mut Cx<'_, Raft>) {
         state.leader = Some(state.me);
         let (term, votes) = (state.current_term, state.votes_granted.count_ones());
-        cx.report(Note::BecameLeader, || [term.into(), votes.into()]);
+        cx.report(Note::BecameLeader, || [term.into(), votes.into(), self.quorum_word().into()]);
     }
 
     /// Upon election: send initial AppendEntries RPCs to each server.

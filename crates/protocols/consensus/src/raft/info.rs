@@ -114,7 +114,7 @@ interleave_sim::flaws! {
             source: "§5.4.1: the voter denies its vote if its own log is more up-to-date",
             caught_by: [Property::LeaderCompleteness, Property::StateMachineSafety],
         },
-        /// Half of the servers, rounded down, count as a majority.
+        /// Half of the servers, rounded down, count as a quorum.
         QuorumTooSmall = "quorum_too_small" {
             source: "§5.2: votes from a majority of the servers in the full cluster",
             caught_by: [

@@ -114,7 +114,7 @@ impl Raft {
             cx.report(Note::LeaderRemoved, || []);
             self.resign(state, "is no longer a voter", cx);
         } else if configuration.is_joint() && state.extras.successor.is_none() {
-            cx.report(Note::JointCommitted, || []);
+            cx.report(Note::JointCommitted, || [self.quorum_word().into()]);
             self.append_configuration(state, Configuration { old_voters: 0, ..configuration }, cx);
         }
     }

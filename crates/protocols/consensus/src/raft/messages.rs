@@ -64,7 +64,7 @@ interleave_sim::messages! {
             /// The read.
             request: Rc<Request<KeyValueOp>>,
         },
-        /// The leader's commit index, after a majority has confirmed that it still leads.
+        /// The leader's commit index, after a quorum has confirmed that it still leads.
         ReadIndexReply {
             /// The leader's term.
             term: Term,

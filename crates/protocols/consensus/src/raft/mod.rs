@@ -79,7 +79,7 @@
 //! §5.5 crashes, §5.6 timing, §8 clients; Figure 2 is the protocol, Figure 3 its properties. The
 //! history variables of the checks follow the proof in Ongaro's dissertation (2014), appendix B.
 
-use interleave_blocks::quorum::{Tally, bit, majority};
+use interleave_blocks::quorum::{SERVERS_MAX, Tally, bit, majority};
 use interleave_blocks::warnings;
 use interleave_model::spec::{Consistency, KeyValue, KeyValueOp, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
@@ -323,7 +323,11 @@ impl Protocol for Raft {
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Raft>) {
         if state.current_term > 0 {
             let (term, last) = (state.current_term, state.log.last_index());
-            cx.report(Note::Restored, || [term.into(), last.into()]);
+            let kept = match self.flaws.vote_not_persisted {
+                true => "only the term and the log",
+                false => "the term, the vote and the log",
+            };
+            cx.report(Note::Restored, || [term.into(), last.into(), kept.into()]);
             self.assume_lease_granted(state, cx);
         }
         self.reset_election_timer(cx);
@@ -606,6 +610,12 @@ impl Raft {
             if other.last_applied == first.last_applied { "states" } else { "entries applied" };
         let (first, other) = (servers.names.name(first.me), servers.names.name(other.me));
         Some(format!("{first} and {other} have different {what}"))
+    }
+
+    /// The word for a quorum: `majority`, unless a flaw has made it smaller.
+    fn quorum_word(&self) -> &'static str {
+        let servers = SERVERS_MAX as u32;
+        if (self.quorum)(servers) == majority(servers) { "majority" } else { "quorum" }
     }
 
     /// Returns true if these servers are a quorum of the server's configuration (§5.2, §6).

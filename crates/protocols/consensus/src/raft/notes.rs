@@ -10,7 +10,7 @@ interleave_sim::notes! {
         Restored = "restored" {
             importance: Detail,
             text: "term {0}, log length {1}",
-            plain: "{node} starts with the term, the vote and the log stored on its disk.",
+            plain: "{node} starts with {2} stored on its disk.",
         },
         /// The election timeout has run out, so the server starts an election.
         BecameCandidate = "became_candidate" {
@@ -19,7 +19,7 @@ interleave_sim::notes! {
             plain: "{node} has not heard from a leader for too long, so it asks for votes in term \
                     {0}.",
         },
-        /// A candidate's timeout has run out before it had a majority of votes.
+        /// A candidate's timeout has run out before it had enough votes.
         ElectionUndecided = "election_undecided" {
             importance: Step,
             text: "too few votes in term {1}: {0}",
@@ -50,11 +50,11 @@ interleave_sim::notes! {
             text: "{0}'s vote: the election is decided",
             plain: "The vote from {0} arrives after the election is over and changes nothing.",
         },
-        /// A majority voted for the candidate: it leads the term.
+        /// A quorum voted for the candidate: it leads the term.
         BecameLeader = "became_leader" {
             importance: Turn,
             text: "leads term {0}, votes: {1}",
-            plain: "{node} has votes from a majority, so it leads term {0}.",
+            plain: "{node} has votes from a {2}, so it leads term {0}.",
             mark: Leadership,
         },
         /// A follower learns which server leads its term.
@@ -164,19 +164,19 @@ interleave_sim::notes! {
             text: "{0}'s log agrees up to {1}",
             plain: "{node} now knows that the log of {0} matches its own up to entry {1}.",
         },
-        /// A majority has an entry of the leader's term, so the log is committed up to there.
+        /// A quorum has an entry of the leader's term, so the log is committed up to there.
         Committed = "committed" {
             importance: Turn,
             text: "committed up to {0}",
-            plain: "A majority has stored entry {0}, so {node} commits it.",
+            plain: "A {1} has stored entry {0}, so {node} commits it.",
             mark: Decision,
         },
-        /// A majority has an entry of an earlier term, which does not commit it.
+        /// A quorum has an entry of an earlier term, which does not commit it.
         CommitWithheld = "commit_withheld" {
             importance: Turn,
-            text: "a majority has {0}, but it is of term {1}: not committed",
-            plain: "A majority has entry {0}, but it is from an old term. {node} must not commit \
-                    it yet.",
+            text: "a {2} has {0}, but it is of term {1}: not committed",
+            plain: "A {2} has entry {0}, but it is from an old term. That is not enough for \
+                    {node} to commit it.",
         },
         /// A follower learns how far the log is committed.
         CommitLearned = "commit_learned" {
@@ -237,7 +237,7 @@ interleave_sim::notes! {
         JointCommitted = "joint_committed" {
             importance: Step,
             text: "old and new voters agree",
-            plain: "Majorities of both the old and the new voters have stored the change, so \
+            plain: "A {0} of the old voters and a {0} of the new voters have stored the change, so \
                     {node} completes it.",
         },
         /// A leader has committed its own removal.
@@ -271,11 +271,11 @@ interleave_sim::notes! {
             text: "not for {0}: {1}",
             plain: "{node} would not vote for {0}, because {1}.",
         },
-        /// No majority has answered the leader for an election timeout.
+        /// No quorum has answered the leader for an election timeout.
         QuorumLost = "quorum_lost" {
             importance: Turn,
-            text: "no majority answers",
-            plain: "{node} has not heard from a majority for a whole election timeout, so it steps \
+            text: "no {0} answers",
+            plain: "{node} has not heard from a {0} for a whole election timeout, so it steps \
                     down.",
         },
         /// The leader begins to hand over its leadership.
@@ -301,7 +301,7 @@ interleave_sim::notes! {
         ReadConfirmed = "read_confirmed" {
             importance: Step,
             text: "of {0}",
-            plain: "A majority still follows {node}, so it answers the read from {0}.",
+            plain: "A quorum still follows {node}, so it answers the read from {0}.",
         },
         /// The leader answers a read under its lease.
         ReadLeased = "read_leased" {

@@ -438,13 +438,15 @@ impl Raft {
         let term = state.log.term(index);
         if term != Some(state.current_term) && !self.flaws.commit_old_term {
             let term = term.unwrap_or(0);
-            cx.report(Note::CommitWithheld, || [index.into(), term.into()]);
+            cx.report(Note::CommitWithheld, || {
+                [index.into(), term.into(), self.quorum_word().into()]
+            });
             return false;
         }
         // A server whose removal this commits gets that news as its last message.
         let recipients = self.recipients(state);
         state.commit_index = index;
-        cx.report(Note::Committed, || [index.into()]);
+        cx.report(Note::Committed, || [index.into(), self.quorum_word().into()]);
         self.apply_committed(state, cx);
         self.replicate(state, recipients, cx);
         self.continue_change(state, cx);

@@ -77,7 +77,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             ),
             Rule::noted("Count each voter once.", &[Note::VoteCounted.id()]),
             Rule::noted(
-                "Become the leader only with votes from a majority of all servers.",
+                "Become the leader only with votes from a majority of all servers (a quorum).",
                 &[Note::BecameLeader.id()],
             )
             .flaws(&[Flaw::QuorumTooSmall.id()]),
@@ -191,12 +191,12 @@ pub(super) const RULES: &[RuleGroup] = &[
                 ],
             ),
             Rule::noted(
-                "Once a majority has stored an entry from your term, advance commitIndex to that \
+                "Once a quorum has stored an entry from your term, advance commitIndex to that \
                  entry.",
                 &[Note::Committed.id()],
             ),
             Rule::noted(
-                "Never commit an entry from an earlier term just because a majority has stored it.",
+                "Never commit an entry from an earlier term just because a quorum has stored it.",
                 &[Note::CommitWithheld.id()],
             )
             .flaws(&[Flaw::CommitOldTerm.id()]),
@@ -256,7 +256,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             .flaws(&[Flaw::ChangeBeforeCommit.id()]),
             Rule::noted(
                 "Add or remove one voter at a time, or use a joint configuration, which requires \
-                 separate majorities of the old voters and the new voters.",
+                 separate quorums of the old voters and the new voters.",
                 &[Note::ConfigurationAppended.id()],
             )
             .flaws(&[Flaw::DirectSwitch.id()]),
@@ -276,7 +276,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Before you start a new term, ask whether a majority would vote for you (PreVote).",
+                "Before you start a new term, ask whether a quorum would vote for you (PreVote).",
                 &[Note::PollStarted.id()],
             ),
             Rule::noted(
@@ -289,7 +289,7 @@ pub(super) const RULES: &[RuleGroup] = &[
                 &[Note::CandidateIgnored.id()],
             ),
             Rule::noted(
-                "Step down if you have not heard from a majority within an election timeout \
+                "Step down if you have not heard from a quorum within an election timeout \
                  (CheckQuorum).",
                 &[Note::QuorumLost.id()],
             ),
@@ -322,7 +322,7 @@ pub(super) const RULES: &[RuleGroup] = &[
             )
             .flaws(&[Flaw::LocalRead.id()]),
             Rule::noted(
-                "Answer the read once a majority has replied to that round or a later round.",
+                "Answer the read once a quorum has replied to that round or a later round.",
                 &[Note::ReadConfirmed.id()],
             )
             .flaws(&[Flaw::LateReplyConfirms.id()]),

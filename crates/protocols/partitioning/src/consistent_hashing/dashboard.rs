@@ -41,9 +41,9 @@ fn outlook(
     }
     let count = counted(membership.next.len() as u64, "server");
     let text = if membership.quiet() {
-        format!("Every key can be written: the keys are on {count}")
+        format!("Every key can be written: the ring has {count}")
     } else {
-        format!("Every key can be written, while some move: {count} will hold them")
+        format!("Every key can be written while the ring changes: it will have {count}")
     };
     for_clients(reach, members, Prospect::Yes.says(text))
 }

@@ -83,7 +83,7 @@ interleave_sim::notes! {
         VersionTaken = "version_taken" {
             importance: Step,
             text: "version {0}",
-            plain: "{node} has asked a majority for the latest version, so its write becomes \
+            plain: "{node} has asked {1} for the latest version, so its write becomes \
                     version {0}.",
         },
         /// A read stores what it has found before it answers.

@@ -384,7 +384,8 @@ impl AtomicRegister {
         if let Some(value) = &operation.write {
             let version = (operation.copy.version.max(own).0 + 1, state.me.0);
             operation.copy = Copy { version, value: value.clone() };
-            cx.report(Note::VersionTaken, || [show(version).into()]);
+            let asked = if self.version_not_asked { "no other server" } else { "a majority" };
+            cx.report(Note::VersionTaken, || [show(version).into(), asked.into()]);
         } else {
             cx.report(Note::WrittenBack, || [show(operation.copy.version).into()]);
         }

@@ -21,7 +21,7 @@ impl PrimaryReplica {
             Role::Primary => {}
             Role::Replica if !self.automatic => {}
             Role::Candidate if state.primary == Some(state.me) => self.take_over_alone(state, cx),
-            _ => self.take_over(state, cx),
+            _ => self.take_over(state, false, cx),
         }
     }
 
@@ -30,7 +30,7 @@ impl PrimaryReplica {
         if state.is_primary() {
             return;
         }
-        self.take_over(state, cx);
+        self.take_over(state, self.is_pair(), cx);
         if self.is_pair() {
             state.primary = Some(state.me);
         }
@@ -49,13 +49,17 @@ impl PrimaryReplica {
     }
 
     /// Asks the other servers to make this replica the primary.
-    pub(super) fn take_over(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
+    fn take_over(&self, state: &mut State, may_go_alone: bool, cx: &mut Cx<'_, Self>) {
         state.epoch += 1;
         state.role = Role::Candidate;
         state.primary = None;
         state.agreed = bit(state.me);
         let epoch = state.epoch;
-        cx.report(Note::TakesOver, || [epoch.into()]);
+        let until = match may_go_alone {
+            true => "the other server agrees or stays silent",
+            false => "a majority (more than half of all servers) agrees",
+        };
+        cx.report(Note::TakesOver, || [epoch.into(), until.into()]);
         cx.broadcast(&Msg::TakeOver { epoch, position: state.log.position() });
         self.be_patient(state, cx);
         self.count(state, cx);
@@ -114,7 +118,7 @@ impl PrimaryReplica {
         }
         if is_partial {
             let primary = state.primary;
-            self.take_over(state, cx);
+            self.take_over(state, primary == Some(state.me), cx);
             state.primary = primary;
             return;
         }

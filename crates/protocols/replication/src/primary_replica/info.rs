@@ -225,8 +225,8 @@ interleave_sim::notes! {
         TakesOver = "takes_over" {
             importance: Turn,
             text: "epoch {0}",
-            plain: "{node} asks to become the primary of epoch {0}. It remains a candidate until a \
-                    majority (more than half of all servers) agrees.",
+            plain: "{node} asks to become the primary of epoch {0}. It remains a candidate until \
+                    {1}.",
         },
         /// A server agrees to a new primary, and will refuse older ones.
         Agreed = "agreed" {

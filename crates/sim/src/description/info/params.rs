@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use super::Info;
+use super::{FlawInfo, Info};
 use interleave_model::types::{Span, Time};
 
 /// A parameter of a protocol: `election=150ms..300ms`.
@@ -240,5 +240,10 @@ impl Params {
     pub fn flaw(&self, info: &Info, id: &str) -> bool {
         let at = info.flaws.iter().position(|flaw| flaw.id == id);
         self.flaws[at.expect("a declared flaw")]
+    }
+
+    /// The flaws that are switched on.
+    pub fn active_flaws(&self, info: &Info) -> Vec<&'static FlawInfo> {
+        info.flaws.iter().zip(&self.flaws).filter(|(_, on)| **on).map(|(flaw, _)| flaw).collect()
     }
 }

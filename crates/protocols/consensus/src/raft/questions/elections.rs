@@ -22,9 +22,10 @@ pub(super) fn could_win(
     };
     let (now, later) = (winners(running(cluster)), winners(u64::MAX));
     let mut text = format!(
-        "{} could win a new term, if its messages arrive. A winner needs a majority of running \
+        "{} could win a new term, if its messages arrive. A winner needs a {} of running \
          servers whose logs are not more up to date than its own.",
-        list(cluster, now, " or ")
+        list(cluster, now, " or "),
+        raft.quorum_word()
     );
     if later != now {
         text += &format!(" After restarts, so could {}.", list(cluster, later & !now, " or "));
