@@ -89,7 +89,7 @@ impl PrimaryReplica {
         });
         // A log that has diverged cannot travel in pieces, so its owner becomes the candidate instead.
         if more.as_ref().is_some_and(|it| it.log.len() - it.known > self.fitting(from, cx)) {
-            return self.take_over(state, cx);
+            return self.take_over(state, false, cx);
         }
         self.be_patient(state, cx);
         cx.report(Note::Agreed, || [from.into(), epoch.into()]);
