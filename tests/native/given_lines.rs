@@ -64,7 +64,7 @@ fn a_lost_disk_takes_implied_states_with_it() {
     ] {
         let lines = format!("{state}; at 1ms wipe n2; expect at 1ms n2.{fact}; until 2ms");
         let report = run::run_full(&open(&lines)).expect("it starts");
-        assert_eq!(report.outcomes[0].failure, None, "{state}");
+        assert_eq!(report.outcomes[0].conclusion.reason(), None, "{state}");
     }
 }
 
