@@ -4,7 +4,6 @@
 //! fingerprint, and the whole lesson as a link, which `interleave open` prints. A test writes the next
 //! file; a published one never changes.
 
-use super::read::read_full;
 use super::{FullLesson, Step, link};
 
 /// The edition of a course that names none. Courses could not name one while it was the latest.
@@ -40,11 +39,6 @@ impl Kept {
     pub fn text(&self) -> Result<String, String> {
         let links = links().ok_or("the earlier lessons did not load; load the page again")?;
         link::decode(links[self.place]).ok_or("an earlier lesson is damaged")?
-    }
-
-    /// Reads that file.
-    pub fn lesson(&self) -> Result<FullLesson, String> {
-        read_full(self.id, &self.text()?)
     }
 }
 

@@ -45,7 +45,7 @@ fn the_invariant_of_the_raft_tasks_reads_terms_or_entries_and_says_what_it_needs
     let why = |log: &str| {
         let code = format!(
             "const [term, commit] = node.nodeId() === 'n1' ? [1, 1] : [2, 2];
-             node.show({{ commit, log: {log} }});"
+             node.show({{ role: 'follower', term, commit, log: {log} }});"
         );
         failures(&program.task().scenario(&code), &code).concat()
     };

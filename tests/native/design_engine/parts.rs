@@ -173,10 +173,11 @@ fn stale_reads_come_from_lagging_replicas() {
 /// The stale set of Nishtala et al. (2013), §3.2.1.
 #[test]
 fn leases_keep_a_slow_reader_from_filling_in_an_old_value() {
-    for (coalesce, verdict) in [("off", "violated"), ("on", "always")] {
+    let verdicts = [("off", "violated read_your_writes"), ("on", "at end Users.stale_reads = 0")];
+    for (coalesce, verdict) in verdicts {
         check(&format!(
             "{HOT_KEYS}cache Cache coalesce={coalesce}\ndatabase Store\ncall App > Store cache=Cache\n\
-             at 0s network delay=1ms..20ms\nexpect {verdict} read_your_writes"
+             at 0s network delay=1ms..20ms\nexpect {verdict}"
         ));
     }
 }

@@ -80,7 +80,7 @@ fn a_model_of_elle_is_judged_by_what_it_forbids_and_the_rest_is_named() {
     says(&test("strong-snapshot-isolation")["because"], "is not strong snapshot isolation");
 
     let result = test("update-serializable");
-    passes(&result);
+    assert_eq!(result["verdict"], "undecided");
     says(
         &result["unchecked"],
         "G-update, which update-serializable forbids beyond consistent-view",

@@ -111,7 +111,7 @@ fn porcupines_page_is_read() {
 #[test]
 fn a_read_of_a_collection_names_its_workload() {
     let why = "reads of lists or maps are not supported in a bank workload";
-    run("history only-set-reads.txt", "").is(2, &["line 2", why]);
+    run("history only-set-reads.txt", "").is(3, &["no read began after an addition"]);
     for (asked, found) in [("nil", "#{1 2}"), ("nil", "{0 5, 1 5}"), ("[1 nil]", "[1 [2 3 4]]")] {
         run("history -", format!("0 :invoke :read {asked}\n0 :ok :read {found}\n")).is(2, &[why]);
     }

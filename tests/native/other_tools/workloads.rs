@@ -49,7 +49,7 @@ fn a_set_has_lost_what_its_last_read_lacks() {
         0 broadcast 0 -> ok; 1 read nil -> []; 0 read nil -> [0] => 0, stale read: p0's 0 was acknowledged
         0 add 4 -> info; 1 read nil -> #{4}; 1 read nil -> #{} => 1, p1 has read 4, but the node of p1 lacks it afterwards
         0 add 4 -> ok; 1 read nil -> #{4 5} => 1, lists 5, which nobody has added
-        0 add 4 -> ok; 1 read nil -> [4.0] => 1, lacks it afterwards; it lists 4.0, which is no whole number
+        0 add 4 -> ok; 1 read nil -> [4.0] => 1, a read lists 4.0, but only whole numbers were added
         0 add 4 -> ok; 1 read nil -> fail => 3, no read succeeded
         1 read nil -> []; 0 add 4 -> ok => 3, no read began after";
     check("", table);

@@ -74,8 +74,12 @@ fn engines_go_on_checking_the_properties_that_they_do_not_promise() {
             Vec::from_iter(run.full_verdicts().into_iter().filter(|it| !it.is_promised).map(name));
         if ids.iter().any(|id| !breached.contains(id)) {
             run.run_to(scenario.until, u64::MAX);
-            breached
-                .extend(run.full_verdicts().into_iter().filter(|it| it.breach.is_some()).map(name));
+            breached.extend(
+                run.full_verdicts()
+                    .into_iter()
+                    .filter(|it| !it.is_promised && it.failure().is_some())
+                    .map(name),
+            );
         }
         waived.extend(ids);
     }

@@ -6,9 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
-
-use super::goal::{Standing, WHOLE, any_broken};
+use super::goal::{Standing, Tally, WHOLE, any_broken};
 use super::words::{show_count, show_share};
 
 /// Half the width of a confidence interval, in tenths of a standard deviation. It is so wide because a
@@ -16,17 +14,6 @@ use super::words::{show_count, show_share};
 const CONFIDENCE: u128 = 35;
 /// The most events and runs that are spent on one verdict.
 const BUDGET: (u64, u64) = (2_000_000, 256);
-
-/// The requests by which a goal is judged.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Tally {
-    /// Those that have failed, or were too slow.
-    pub missed: u64,
-    /// All of them.
-    pub requests: u64,
-    /// The share that may miss, in parts per million.
-    pub allowed_ppm: u64,
-}
 
 impl Tally {
     /// Whether the goal holds in the long run; `None` if chance could explain either result.

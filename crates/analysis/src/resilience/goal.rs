@@ -3,7 +3,6 @@
 use serde::{Deserialize, Serialize};
 
 use super::bound::Bound;
-use super::evidence::Tally;
 use super::words::{show_share, show_time, spaced};
 use interleave_model::types::{SECOND, Span, Time};
 use interleave_model::view::Value;
@@ -44,6 +43,17 @@ pub struct Standing {
     pub not_guaranteed: Option<String>,
     /// For a share or a percentile: the requests of each period in which it must hold.
     pub tallies: Vec<Tally>,
+}
+
+/// The requests by which a goal is judged.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Tally {
+    /// Those that have failed, or were too slow.
+    pub missed: u64,
+    /// All of them.
+    pub requests: u64,
+    /// The share that may miss, in parts per million.
+    pub allowed_ppm: u64,
 }
 
 impl Goal {

@@ -28,9 +28,8 @@ mod trial;
 mod words;
 
 pub use breaking_point::BreakingPoint;
-pub use evidence::Tally;
 pub use faults::Fault;
-pub use goal::Standing;
+pub use goal::{Standing, Tally};
 pub use limit::{Limit, Range, Tried};
 pub use single_faults::{Baseline, Outcome, Verdict};
 pub use study::{Question, Request, Study};

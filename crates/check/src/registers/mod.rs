@@ -110,7 +110,7 @@ pub async fn judge(
 pub fn inapplicable(promise: Consistency) -> Judgement {
     let explanation =
         vec![format!("Undecided: {} applies only to reads and writes.", promise.info().title)];
-    Judgement { kept: None, explanation, ..Judgement::of_nothing(promise) }
+    Judgement { kept: None, needs_calls: true, explanation, ..Judgement::of_nothing(promise) }
 }
 
 /// The check of a history, for callers that need one model before the others.

@@ -74,8 +74,8 @@ impl Commits {
     }
 
     fn change(&mut self, offsets: &Offsets, change: impl Fn(&mut Commit)) {
-        for (key, offset) in offsets.iter() {
-            change(self.0.or_insert_with((key.clone(), offset.unwrap_or(0)), Commit::default));
+        for key in offsets.iter().filter_map(|(key, offset)| Some((key.clone(), (*offset)?))) {
+            change(self.0.or_insert_with(key, Commit::default));
         }
     }
 }

@@ -122,6 +122,13 @@ pub fn read_full(id: &str, text: &str) -> Result<FullLesson, String> {
     Reading::of(id, text).opened().map_err(|error| error.to_string())
 }
 
+impl editions::Kept {
+    /// Reads its file.
+    pub fn lesson(&self) -> Result<FullLesson, String> {
+        read_full(self.id, &self.text()?)
+    }
+}
+
 /// As much of a lesson as its file gives.
 #[doc(hidden)]
 pub struct Reading {

@@ -3,7 +3,7 @@
 use super::cluster::Cluster;
 use super::intervene::{find_message, resolve};
 use crate::description::action::{Action, Rule, RuleEffect, Target};
-use crate::machine::quiet::Disturbances;
+use crate::machine::core::Disturbances;
 use interleave_model::types::NodeId;
 
 /// Records an action before it is performed.

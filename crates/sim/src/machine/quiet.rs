@@ -1,19 +1,9 @@
 //! Since when nothing has disturbed a cluster, and which of its nodes can talk to each other.
 
+use super::core::Disturbances;
 use super::truth::Truth;
 use crate::description::load::Slowdown;
 use interleave_model::types::{NodeId, Time};
-
-/// Until when the actions so far disturb a cluster. Requests do not.
-#[derive(Clone, Debug)]
-pub struct Disturbances {
-    /// For all actions. A `from` line and a `pause … for` disturb until they end.
-    pub until: Time,
-    /// The same, but a pause is a lasting fault, as a crash is.
-    pub changing_until: Time,
-    /// For each server, the actions on that server; for each client, also those on its links.
-    pub nodes: Box<[Option<Time>]>,
-}
 
 impl<'a> Truth<'a> {
     /// The time from which on no action so far changes the cluster; `None` if none has changed it. The

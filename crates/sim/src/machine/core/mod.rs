@@ -16,7 +16,6 @@ use super::clock::Clock;
 use super::keyed::KeyedTimers;
 use super::network::{LossReason, Network};
 use super::queue::{Due, Entry, MAX_SLOTS, Queue};
-use super::quiet::Disturbances;
 use super::stream::Flow;
 use crate::basics::rng::{Rng, Stream};
 use crate::description::load::{Slowdown, USUAL_SIZE};
@@ -91,6 +90,17 @@ pub struct Core {
     order: u64,
     flights: Vec<FlightCore>,
     free: Vec<u32>,
+}
+
+/// Until when the actions so far disturb a cluster. Requests do not.
+#[derive(Clone, Debug)]
+pub struct Disturbances {
+    /// For all actions. A `from` line and a `pause … for` disturb until they end.
+    pub until: Time,
+    /// The same, but a pause is a lasting fault, as a crash is.
+    pub changing_until: Time,
+    /// For each server, the actions on that server; for each client, also those on its links.
+    pub nodes: Box<[Option<Time>]>,
 }
 
 /// The kernel's state of a node.

@@ -82,7 +82,12 @@ pub async fn counters(
     is_strict: bool,
 ) -> Verdict {
     all.retain(|object| object.last_read().is_some());
-    each_key(&all, async |object| counter(&calls, object, is_strict).await).await
+    match each_key(&all, async |object| counter(&calls, object, is_strict).await).await {
+        Verdict::Valid(_) if !all.iter().any(|object| object.tests_additions(&calls)) => {
+            Verdict::Undecided(NO_LATER_READ.into())
+        }
+        verdict => verdict,
+    }
 }
 
 /// The worst verdict on a key, and of equally bad ones the first.
@@ -142,9 +147,6 @@ async fn counter(calls: &Calls, object: &Object<CounterChecker>, is_strict: bool
     let all = &object.exchanges;
     let stale = match replay(calls, all, &mut CounterChecker::default(), &|_| true).await {
         verdict if is_strict => return strictly(verdict.violation()),
-        Verdict::Valid(_) if !object.tests_additions(calls) => {
-            return Verdict::Undecided(NO_LATER_READ.into());
-        }
         Verdict::Invalid(finding) => finding,
         verdict => return verdict,
     };
