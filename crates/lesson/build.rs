@@ -4,6 +4,9 @@ use std::path::{Path, PathBuf};
 
 use interleave_embed::{content, fail, files, read, slice, stem, texts, write};
 
+/// The last edition in which code passed a task whenever no run had a violation.
+const LAST_LENIENT: usize = 6;
+
 fn main() {
     let mut lessons = files(Path::new("lessons"), "md");
     let chapters = chapters(Path::new("course.txt"), &lessons);
@@ -19,7 +22,7 @@ fn main() {
 
 /// Writes the index of the editions apart from their texts, which the page loads on demand.
 fn write_editions() {
-    let (mut index, mut links) = (Vec::new(), Vec::new());
+    let (mut index, mut links, mut lenient) = (Vec::new(), Vec::new(), Vec::new());
     for edition in 1..=files(Path::new("editions"), "txt").len() {
         let file = PathBuf::from(format!("editions/{edition}.txt"));
         for (line, text) in content(&read(&file)) {
@@ -31,9 +34,11 @@ fn write_editions() {
                 "Kept {{ edition: {edition}, id: {id:?}, fingerprint: {fingerprint:?}, place: {place} }}"
             ));
             links.push(format!("{link:?}"));
+            lenient.extend((edition <= LAST_LENIENT).then(|| format!("{fingerprint:?}")));
         }
     }
     write("editions.rs", &slice(index.into_iter()));
+    write("lenient.rs", &slice(lenient.into_iter()));
     write("edition_links.rs", &slice(links.into_iter()));
 }
 

@@ -4,13 +4,11 @@
 //! fingerprint, and the whole lesson as a link, which `interleave open` prints. A test writes the next
 //! file; a published one never changes.
 
-use super::{FullLesson, Step, link};
+use super::read::read_full;
+use super::{FullLesson, link};
 
 /// The edition of a course that names none. Courses could not name one while it was the latest.
 pub const UNNAMED: u32 = 2;
-
-/// The last edition in which code passed a task whenever no run had a violation.
-const LAST_LENIENT: u32 = 6;
 
 /// All versions, the oldest first.
 pub const ALL: &[Kept] = include!(concat!(env!("OUT_DIR"), "/editions.rs"));
@@ -40,6 +38,11 @@ impl Kept {
         let links = links().ok_or("the earlier lessons did not load; load the page again")?;
         link::decode(links[self.place]).ok_or("an earlier lesson is damaged")?
     }
+
+    /// Reads that file.
+    pub fn lesson(&self) -> Result<FullLesson, String> {
+        read_full(self.id, &self.text()?)
+    }
 }
 
 /// The number of the latest edition.
@@ -50,15 +53,6 @@ pub fn latest() -> u32 {
 /// Returns the version with a fingerprint.
 pub fn find(fingerprint: &str) -> Option<&'static Kept> {
     ALL.iter().rfind(|kept| kept.fingerprint == fingerprint)
-}
-
-/// Lets the code tasks of an early edition accept all solutions that they accepted then.
-pub(crate) fn mark_lenient_tasks(lesson: &mut FullLesson) {
-    if lesson.steps.iter().any(Step::has_code_task)
-        && find(&lesson.fingerprint()).is_some_and(|kept| kept.edition <= LAST_LENIENT)
-    {
-        lesson.lesson.steps.iter_mut().for_each(|step| step.is_lenient = step.has_code_task());
-    }
 }
 
 /// Returns a lesson as an edition has it. A lesson that was added later has its first version.

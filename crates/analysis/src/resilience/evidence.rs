@@ -102,8 +102,8 @@ mod tests {
     /// The chance of each count under a Poisson distribution.
     fn poisson(mean: f64) -> impl Iterator<Item = (u64, f64)> {
         (0..(2.0 * mean) as u64 + 50).scan(-mean, move |log, count| {
-            *log += if count > 0 { (mean / count as f64).ln() } else { 0.0 };
-            Some((count, log.exp()))
+            *log += if count > 0 { libm::log(mean / count as f64) } else { 0.0 };
+            Some((count, libm::exp(*log)))
         })
     }
 

@@ -41,7 +41,7 @@ pub(crate) use self::tidy::printable;
 use self::tidy::tidy;
 use super::language::Language;
 use super::problem::{Problem, by_line, refusal};
-use super::{FullLesson, Lesson, Next, editions};
+use super::{FullLesson, Lesson, Next, Step};
 use interleave_catalog::{self as catalog, Family};
 use interleave_scenario::diagnostic::nearest;
 
@@ -122,10 +122,11 @@ pub fn read_full(id: &str, text: &str) -> Result<FullLesson, String> {
     Reading::of(id, text).opened().map_err(|error| error.to_string())
 }
 
-impl editions::Kept {
-    /// Reads its file.
-    pub fn lesson(&self) -> Result<FullLesson, String> {
-        read_full(self.id, &self.text()?)
+/// Lets the code tasks of an early edition accept all solutions that they accepted then.
+fn mark_lenient_tasks(lesson: &mut FullLesson) {
+    const LENIENT: &[&str] = include!(concat!(env!("OUT_DIR"), "/lenient.rs"));
+    if lesson.steps.iter().any(Step::has_code_task) && LENIENT.contains(&&*lesson.fingerprint()) {
+        lesson.lesson.steps.iter_mut().for_each(|step| step.is_lenient = step.has_code_task());
     }
 }
 
@@ -148,7 +149,7 @@ impl Reading {
         let refusal = errors.min_by_key(|error| error.line).cloned();
         problems.extend(remarks);
         lesson.advice = at_most(problems);
-        editions::mark_lenient_tasks(&mut lesson);
+        mark_lenient_tasks(&mut lesson);
         Reading { lesson, refusal }
     }
 

@@ -16,6 +16,9 @@ use interleave_sim::session::{Outcome, Session};
 use interleave_sim::trace::{Event, EventKind};
 use interleave_sim::{explain, navigate};
 
+/// A run with its branch, and the step of the event that a caption tells of.
+pub(super) type Told = ((u32, u32), u64);
+
 /// A run with its branch, the number of its actions, and the time of the one that is commented on.
 pub(super) type Subject = ((u32, u32), usize, Time);
 

@@ -76,8 +76,8 @@ pub struct Player {
     pub(super) narration: Narration,
     /// The captions after the latest action that the author has not foreseen.
     commentary: Option<(commentary::Subject, Commentary)>,
-    /// The claims of the event that the caption tells of otherwise, with its run and its step.
-    claims: Option<(((u32, u32), u64), Vec<Claim>)>,
+    /// The claims of the event that the caption tells of otherwise.
+    claims: Option<(commentary::Told, Vec<Claim>)>,
     transition: Option<Transition>,
     smooth: bool,
     looped: bool,

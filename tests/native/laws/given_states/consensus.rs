@@ -54,7 +54,7 @@ fn raft_history(count: usize, rng: &mut Rng) -> Vec<Server> {
         for (node, voter) in servers.iter_mut().enumerate() {
             if node == me || rng.chance(750_000) {
                 voter.enter(term);
-                voter.vote = Some(me).filter(|_| voter.end() <= leader.end());
+                voter.vote = (voter.end() <= leader.end()).then_some(me);
                 votes += usize::from(voter.vote.is_some());
             }
         }

@@ -136,7 +136,7 @@ fn pair(value: &Datum) -> Option<&[Datum; 2]> {
 
 /// Finds a value in the answer to a read that is no whole number, as all that are added are.
 pub fn foreign_element(calls: &Calls, read: &Exchange<SetChecker>) -> Option<Finding> {
-    let call = Some(&calls.all[read.call]).filter(|_| read.op == GrowOp::Read)?;
+    let call = (read.op == GrowOp::Read).then_some(&calls.all[read.call])?;
     let found = Layout::of(calls).found(call)?.list()?;
     let foreign = calls.words.print(found.iter().find(|it| calls.words.integer(it).is_none())?);
     let why = format!("a read lists {foreign}, but only whole numbers were added");
