@@ -20,6 +20,7 @@ const PRELUDE: &[(&str, &str)] = &[
     ("errors.js", include_str!("prelude/errors.js")),
     ("losses.js", include_str!("prelude/losses.js")),
     ("values.js", include_str!("prelude/values.js")),
+    ("evidence.js", include_str!("prelude/evidence.js")),
     ("clone.js", include_str!("prelude/clone.js")),
     ("time.js", include_str!("prelude/time.js")),
     ("random.js", include_str!("prelude/random.js")),
@@ -30,7 +31,6 @@ const PRELUDE: &[(&str, &str)] = &[
     ("console.js", include_str!("prelude/console.js")),
     ("changes.js", include_str!("prelude/changes.js")),
     ("invariants.js", include_str!("prelude/invariants.js")),
-    ("evidence.js", include_str!("prelude/evidence.js")),
     ("observer.js", include_str!("prelude/observer.js")),
     ("main.js", include_str!("prelude/main.js")),
 ];

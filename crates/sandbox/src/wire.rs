@@ -121,6 +121,7 @@ impl Output {
                 let evidence = match first.split(' ').next() {
                     Some("declared") => Evidence::Declared,
                     Some("decided") => Evidence::Decided,
+                    Some("vague") => Evidence::Vague,
                     Some("missed") => Evidence::Missed { is_within },
                     Some("shown") => Evidence::Shown { is_within },
                     _ => return Err(tampered()),

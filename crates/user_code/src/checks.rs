@@ -38,6 +38,8 @@ const NEVER_SETTLED: Doubt =
 const ONLY_LATE: Doubt = Doubt::Unproven(
     "a read misses an old update, which the lossy or slow network may only have delayed",
 );
+const NO_REQUEST: Doubt = Doubt::Unmeasured("no client has made a request");
+const NO_DUTY: Doubt = Doubt::Unmeasured("no request has ended that its node had to answer");
 const FEW_CALLS: Doubt =
     Doubt::Unmeasured("messages are counted after 100 operations without faults");
 
@@ -77,6 +79,8 @@ impl<W: Workload> Default for Monitor<W> {
 
 /// Raises the doubts with which every run starts.
 pub fn doubt<W: Workload>(verdicts: &mut Verdicts) {
+    verdicts.doubts(Property::RightAnswers).raise(NO_REQUEST);
+    verdicts.doubts(Property::Available).raise(NO_DUTY);
     verdicts.doubts(Property::FewMessages).raise(FEW_CALLS);
     if W::HAS_UPDATES_TO_LOSE {
         verdicts.doubts(Property::NothingLost).raise(NEVER_SETTLED);
@@ -120,19 +124,23 @@ impl<W: Workload> Monitor<W> {
         let call = Call { client: who, server: whom, op, called_at, now, settled };
         let request = || format!("{who}'s {}", W::print_op(op));
         // The code never sees an operation that the workload lacks.
-        let unanswered = |what: String| {
-            let duty = W::request(op).and(situation.duty())?;
-            Some((Property::Available, format!("{whom} {what}, {duty}")))
-        };
+        let duty = || W::request(op).and(situation.duty(matches!(phase, Phase::Refused(_))));
+        let unanswered =
+            |what: String| Some((Property::Available, format!("{whom} {what}, {}", duty()?)));
 
         let out = if let Phase::Answered(out) = phase { Some(out) } else { None };
         self.weigh_call(situation, &call, out, verdicts);
         if !matches!(phase, Phase::Sent) {
             self.count(situation, verdicts);
+            let doubts = verdicts.doubts(Property::Available);
+            if doubts.remaining().next().is_some() && duty().is_some() {
+                doubts.dispel(NO_DUTY);
+            }
         }
         let checker = self.checker.get_or_insert_with(|| W::checker(params));
         let (verdict, silence) = match phase {
             Phase::Sent => {
+                verdicts.doubts(Property::RightAnswers).dispel(NO_REQUEST);
                 self.is_like_maelstrom = Param::LIKE_MAELSTROM.get(params);
                 self.messages.get_or_insert_with(|| [truth.server_messages(); 2]);
                 return checker.begin(&call);

@@ -106,6 +106,7 @@ impl Invariants {
             match evidence {
                 Evidence::Declared => doubts.raise(Doubt::Silent(name)),
                 Evidence::Decided => doubts.dispel(Doubt::Silent(name)),
+                Evidence::Vague => doubts.raise(Doubt::Vague(name)),
                 Evidence::Shown { is_within } => doubts.dispel(unshown(is_within, name)),
                 // A name that no invariant spells out is data, such as the id in `votes[id]`.
                 Evidence::Missed { .. } if !self.spells(at, &name) => {}

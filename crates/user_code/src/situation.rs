@@ -30,14 +30,16 @@ impl Situation<'_> {
         self.called_at.checked_sub(self.terms.settle).filter(|_| is_lossy)
     }
 
-    /// Says why the server has to answer, if it has.
-    pub fn duty(self) -> Option<&'static str> {
+    /// Says why the server has to answer, if it has. A bad link to the client excuses silence, but not
+    /// a refusal that has come through.
+    pub fn duty(self, has_refused: bool) -> Option<&'static str> {
         let Terms { available, settle, ready_at, .. } = self.terms;
         let is_ready = self.called_at >= ready_at;
         let has_settled = self.was_quiet_for(settle) && is_ready;
+        let was_heard = has_refused && self.is_strict;
         match available {
             Available::None => None,
-            _ if !self.can_talk(self.client, self.server) => None,
+            _ if !was_heard && !self.can_talk(self.client, self.server) => None,
             _ if ![self.client, self.server].iter().all(|it| self.was_left_alone(*it, 0)) => None,
             _ if has_settled && self.is_whole() => Some(match self.truth.quiet_since() {
                 Some(_) => "long after the last fault",

@@ -128,6 +128,14 @@ fn an_invariant_that_checks_nothing_is_undecided() {
             HOLDS,
             "passed",
         ),
+        ("!(nodes.filter((it) => it.id).lenght > 1)", UNDECIDED, "reads `.lenght`"),
+        ("!(new Map([[1, 2]]).length > 1)", UNDECIDED, "reads `.length`"),
+        ("nodes.every((it) => !(it.id.size > 1))", UNDECIDED, "reads `.size`"),
+        ("nodes.state !== 2", UNDECIDED, "reads `.state`"),
+        ("structuredClone(nodes).every((it) => it.rol !== 2)", UNDECIDED, "reads `rol`"),
+        ("nodes.length < 2 || nodes[0].seen.size", UNDECIDED, "has returned 0"),
+        ("console.assert(nodes.filter((it) => !it.id))", UNDECIDED, "a condition"),
+        ("console.assert(!nodes[0] || nodes.find((it) => it.id))", HOLDS, "passed"),
         ("nodes.every(({ term }) => term !== 2)", UNDECIDED, "reads `term`"),
         (
             "{ for (const it of nodes) if (it.state.term > 1) console.assert(false); }",
@@ -219,4 +227,26 @@ fn a_task_needs_the_fields_of_its_invariants_and_its_author_hears_of_a_silent_on
     expect("check -", &silent, UNDECIDED, "has not returned true or false");
     let task = task(&silent);
     assert_eq!(finish(task.refute(task.solution.as_ref().unwrap())), Ok(None));
+}
+
+#[test]
+fn a_lossy_link_excuses_no_refusal_that_arrives() {
+    let lines = "own_echo nodes=1 available=total; network loss=0.01%; at 3s c1 echo a";
+    let refuses = "node.on('echo', () => { throw { code: 11 }; });";
+    expect("check -", &scenario(lines, refuses), FAILS, "n1 refuses");
+}
+
+#[test]
+fn an_expected_property_of_code_needs_a_request_that_tests_it() {
+    for (lines, code, words) in [
+        ("at 3s c1 echo a; expect always available", HOLDS, "passed"),
+        (
+            "network loss=0.01%; at 3s c1 echo a; expect always available",
+            UNDECIDED,
+            "had to answer",
+        ),
+        ("expect always right_answers", UNDECIDED, "no client has made a request"),
+    ] {
+        expect("check -", &scenario(&format!("own_echo; {lines}"), ECHO), code, words);
+    }
 }

@@ -130,26 +130,26 @@ export function apply(patch, mirrors) {
 /**
  * Returns a new copy of the value behind a mirror.
  * @param {Mirror} mirror
- * @param {Record<string, object>} prototypes Those of the objects, arrays, sets and maps in the copy.
+ * @param {object} prototype That of the objects in the copy.
  * @returns {any}
  */
-export function build(mirror, prototypes) {
+export function build(mirror, prototype) {
   if (typeof mirror !== 'object' || mirror === null) return mirror;
   const { kind, keys } = mirror;
-  const items = mirror.isNested ? mirror.items.map((item) => build(item, prototypes)) : mirror.items;
+  const items = mirror.isNested ? mirror.items.map((item) => build(item, prototype)) : mirror.items;
   switch (kind) {
     case 'object': {
       /** @type {Record<string, unknown>} */
       const object = {};
       for (let place = 0; place < keys.length; place++) object[keys[place]] = items[place];
-      return Object.setPrototypeOf(object, prototypes.object);
+      return Object.setPrototypeOf(object, prototype);
     }
     case 'array':
-      return Object.setPrototypeOf(mirror.isNested ? items : items.slice(), prototypes.array);
+      return mirror.isNested ? items : items.slice();
     case 'set':
-      return Object.setPrototypeOf(new Set(items), prototypes.set);
+      return new Set(items);
     case 'map':
-      return Object.setPrototypeOf(new Map(keys.map((key, place) => [build(key, prototypes), items[place]])), prototypes.map);
+      return new Map(keys.map((key, place) => [build(key, prototype), items[place]]));
     case 'date':
       return new Date(items[0]);
     case 'number':

@@ -1,5 +1,6 @@
 // `structuredClone`, as in browsers. Unless the node is strict, it knows only dates and the usual containers.
 
+import { isWatched } from './evidence.js';
 import { settings } from './host.js';
 import { inspect } from './inspect.js';
 
@@ -32,6 +33,7 @@ function clone(value, copies) {
   else if (value instanceof Map) for (const [key, item] of value) copy.set(clone(key, copies), clone(item, copies));
   else for (const key of Object.keys(value)) copy[key] = clone(value[key], copies);
   if (settings.isStrict && value instanceof Array) copy.length = value.length;
+  if (settings.isObserver && isWatched(value)) Object.setPrototypeOf(copy, Object.getPrototypeOf(value));
   return copy;
 }
 

@@ -49,14 +49,21 @@ class Fields {
 const ofNodes = new Fields('node');
 const within = new Fields('within');
 
-/** The prototypes of the copies that invariants get: of a node, and of each kind of value. */
+/** The prototypes of the copies that invariants get: of a node, and of an object within its values. */
 export const prototypes = {
   node: ofNodes.watching(Object.prototype),
   object: within.watching(Object.prototype),
-  array: within.watching(Array.prototype),
-  set: within.watching(Set.prototype),
-  map: within.watching(Map.prototype),
 };
+
+/** Watches all lists and texts of the observer, so also those that an invariant derives from the values. */
+export function watchBuiltIns() {
+  for (const kind of [Array, Set, Map, String]) Object.setPrototypeOf(kind.prototype, prototypes.object);
+}
+
+/** @param {object} value */
+export function isWatched(value) {
+  return Object.values(prototypes).includes(Object.getPrototypeOf(value));
+}
 
 /**
  * Notes the fields that a change of a node's values brings.

@@ -4,6 +4,7 @@ import { structuredClone } from './clone.js';
 import { console } from './console.js';
 import { disk, mount } from './disk.js';
 import { sealed, uncaught } from './errors.js';
+import { watchBuiltIns } from './evidence.js';
 import { setHost, settings } from './host.js';
 import { invariant, report } from './invariants.js';
 import { on, open, receive, reply, rpc, self, send } from './messages.js';
@@ -62,6 +63,9 @@ function boot([id, ids, nextMsgId, seed], stored) {
 function configure(role) {
   Object.assign(settings, role);
   if (settings.isStrict) noticeBuiltIns();
+  if (settings.isObserver) watchBuiltIns();
+  // The limit on timers relies on a Map.
+  Object.freeze(Map.prototype);
   if (settings.isObserver) {
     Object.defineProperty(globalThis, 'node', { value: sealed('node', { invariant: keep, nodeIds: node.nodeIds }) });
     Object.assign(globalThis, { console: { ...console, assert } });
@@ -117,6 +121,5 @@ const prelude = {
 Object.assign(globalThis, { prelude, Date: NodeDate, structuredClone });
 Math.random = random;
 
-// The limit on timers relies on a Map. The hook would hand out the functions of the prelude's frames.
-Object.freeze(Map.prototype);
+// The hook would hand out the functions of the prelude's frames.
 Object.defineProperty(Error, 'prepareStackTrace', { value: undefined, writable: false, configurable: false });

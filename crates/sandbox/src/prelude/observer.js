@@ -9,7 +9,7 @@ import { titleOf } from './invariants.js';
 import { self } from './messages.js';
 import { checkCondition } from './slips.js';
 
-/** @type {{name: string, check: import('./invariants.js').Invariant, memory: object, hasDecided: boolean}[]} */
+/** @type {{name: string, check: import('./invariants.js').Invariant, memory: object, hasDecided: boolean, isVague?: boolean}[]} */
 const invariants = [];
 /** @type {Map<string, any[]>} For each node the mirror of its values, if it has any. */
 const mirrors = new Map();
@@ -57,7 +57,7 @@ function checkAll() {
     for (const id of self.ids) {
       const mirror = mirrors.get(id)?.[0];
       if (!mirror) continue;
-      const values = build(mirror, prototypes);
+      const values = build(mirror, prototypes.object);
       Object.setPrototypeOf(values, null).id = id;
       nodes.push(Object.setPrototypeOf(values, prototypes.node));
     }
@@ -66,6 +66,7 @@ function checkAll() {
       const result = check(nodes, memory);
       if (!invariant.hasDecided && hasNodes && (hasAsserted || result === true)) noteDecision(invariant);
       if (result === false) emit('assert', name, '');
+      if (result === 0 || result === '' || Number.isNaN(result)) noteVagueness(invariant);
       if (result && result !== true) stop(`“${name}” must return true, false or nothing, but returns ${inspect(result, 80, 1)}`);
     } catch (error) {
       const hint = error instanceof ReferenceError ? '; an invariant sees only its arguments, so show that value' : '';
@@ -81,9 +82,16 @@ function noteDecision(invariant) {
   if (namesakes.every((it) => it.hasDecided)) emit('evidence', 'decided', invariant.name);
 }
 
+/** @param {(typeof invariants)[number]} invariant Its result may mean `false`, or that there was nothing to check. */
+function noteVagueness(invariant) {
+  if (!invariant.isVague) emit('evidence', 'vague', invariant.name);
+  invariant.isVague = true;
+}
+
 /** @type {(holds: unknown, ...values: unknown[]) => void} */
 export function assert(holds, ...values) {
   checkCondition(holds);
-  hasAsserted = true;
+  // Even an empty list counts as true.
+  hasAsserted ||= !Array.isArray(holds);
   if (!holds) emit('assert', current, words(values));
 }

@@ -17,6 +17,8 @@ pub enum Doubt {
     UnshownWithin(Rc<str>),
     /// The invariant with this name has neither returned a boolean nor asserted anything.
     Silent(Rc<str>),
+    /// The invariant with this name has returned something that may or may not mean `false`.
+    Vague(Rc<str>),
     /// There was no occasion to test the property. Many scenarios give none, so this matters only to
     /// one that expects the property, and to a test that makes its own requests.
     Untested(&'static str),
@@ -85,8 +87,13 @@ impl fmt::Display for Doubt {
             }
             Doubt::Silent(name) => write!(
                 f,
-                "the invariant “{name}” has not returned true or false, and has not called \
-                 `console.assert`"
+                "the invariant “{name}” has not returned true or false, and has not given \
+                 `console.assert` a condition"
+            ),
+            Doubt::Vague(name) => write!(
+                f,
+                "the invariant “{name}” has returned 0, NaN or an empty string instead of true or \
+                 false"
             ),
         }
     }

@@ -74,9 +74,9 @@ pub enum Rigour {
 impl Rigour {
     fn minds(self, doubt: &Doubt) -> bool {
         match (self, doubt) {
-            (Rigour::Lenient, _) | (Rigour::Task, Doubt::Silent(_)) | (_, Doubt::Unmeasured(_)) => {
-                false
-            }
+            (Rigour::Lenient, _)
+            | (Rigour::Task, Doubt::Silent(_) | Doubt::Vague(_))
+            | (_, Doubt::Unmeasured(_)) => false,
             (Rigour::Full | Rigour::Task, _) => true,
         }
     }
