@@ -31,6 +31,7 @@ use crate::fuzz::{Violation, ViolationKind, as_counterexample};
 use interleave_catalog::Entry;
 use interleave_model::types::{NodeId, Time};
 use interleave_scenario::Scenario;
+use interleave_scenario::expect::Expectation;
 use interleave_scenario::limits::MANUAL_STEP;
 use interleave_sim::action::{Action, MessageRef, Moment, Scheduled, Target};
 use interleave_sim::cluster::Cluster;
@@ -79,6 +80,8 @@ pub struct Schedules {
     setup: Setup,
     stage: Vec<StagePart>,
     script: Script,
+    /// The properties of its `expect always` lines, which count even without a promise.
+    goals: Vec<usize>,
     bounds: Bounds,
     progress: bool,
     gaps: GapRecorder,
@@ -121,7 +124,12 @@ impl Schedules {
         Cluster::new(kind, &setup, Watch::PROPERTIES).map_err(|(_, why)| why)?;
         let (entry, stage) = (scenario.entry, scenario.stage.clone());
         let gaps = GapRecorder::default();
-        let model = Schedules { entry, kind, setup, stage, script, bounds, progress: false, gaps };
+        let goals = Vec::from_iter(scenario.expects.iter().filter_map(|it| match it.what {
+            Expectation::Holds(place) => Some(place),
+            _ => None,
+        }));
+        let model =
+            Schedules { entry, kind, setup, stage, script, goals, bounds, progress: false, gaps };
         Ok(model.with_script_gaps())
     }
 
@@ -380,7 +388,10 @@ impl Model for Schedules {
         let cluster = Cluster::new(self.kind, &self.setup, Watch::PROPERTIES);
         let lateness = timing::longest_duration(&self.setup.params);
         cluster
-            .map(|cluster| self.situation(cluster, (self.bounds, 0), lateness))
+            .map(|mut cluster| {
+                self.goals.iter().for_each(|place| cluster.world.verdicts.demand(*place));
+                self.situation(cluster, (self.bounds, 0), lateness)
+            })
             .into_iter()
             .collect()
     }

@@ -43,6 +43,8 @@ pub struct Verdicts {
 struct Reservations {
     /// Why it is not promised now.
     waiver: Option<&'static str>,
+    /// True if a search looks for its violation, so that nothing waives it.
+    is_demanded: bool,
     /// The first breach, and why the property was not promised then.
     breach: Option<Rc<(Finding, &'static str)>>,
     /// Which disks are lost that it needs.
@@ -92,14 +94,26 @@ impl Verdicts {
     /// Says why a property is not promised from now on, in words that follow "because". With `None`
     /// it is promised again.
     pub fn waive(&mut self, property: impl Key<PropertyInfo>, because: Option<&'static str>) {
-        self.reservations[property.index()].waiver = because;
+        let reservations = &mut self.reservations[property.index()];
+        reservations.waiver = because.filter(|_| !reservations.is_demanded);
+    }
+
+    /// Lets every breach of the property of that index count as a violation.
+    pub fn demand(&mut self, slot: usize) {
+        let reservations = &mut self.reservations[slot];
+        (reservations.is_demanded, reservations.waiver) = (true, None);
+        if let Some(breach) = reservations.breach.take() {
+            self.found[slot].get_or_insert_with(|| breach.0.clone());
+        }
     }
 
     /// Records a breach that an exception of the property allows. The property is then shown as not
     /// promised, and other breaches still violate it.
     pub fn allow_breach(&mut self, property: impl Key<PropertyInfo>, because: &'static str) {
         let slot = property.index();
-        if self.reservations[slot].breach.is_none() {
+        if self.reservations[slot].is_demanded && self.is_open(slot) {
+            self.keep(slot, &[], because.into());
+        } else if self.reservations[slot].breach.is_none() {
             self.reservations[slot].breach =
                 Some(Rc::new((self.finding(&[], because.into()), because)));
         }
