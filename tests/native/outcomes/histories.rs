@@ -58,3 +58,20 @@ fn porcupines_linearization_tells_a_timeout_from_a_read_of_nothing() {
     let stale = page.replace(r#",{"Index":1,"StateDescription":"1"}"#, "");
     expect("history -", &stale, FAILS, "Not linearizable");
 }
+
+#[test]
+fn the_answer_to_a_transaction_has_the_steps_of_its_call() {
+    let answered =
+        |steps| history(&format!("0 invoke txn [[:w 1 1] [:r 2 nil]]; 0 ok txn {steps}"));
+    expect("history -", &answered("[[:w 1 1] [:r 2 nil]]"), HOLDS, "Serializable");
+    for steps in ["[[:w 1 1]]", "[[:w 1 2] [:r 2 nil]]", "[[:w 1 1] [:r 3 nil]]"] {
+        expect("history -", &answered(steps), 2, "line 2: this answer has other steps");
+    }
+}
+
+#[test]
+fn reads_that_agree_on_nothing_do_not_confirm_eventual_consistency() {
+    let events = "0 invoke write 1; 0 ok write 1; 1 invoke read nil; 1 ok read nil; \
+                  2 invoke read nil; 2 ok read nil";
+    expect("history - --promise eventual", &history(events), UNDECIDED, "still find nothing");
+}

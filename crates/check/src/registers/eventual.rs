@@ -66,8 +66,23 @@ pub(super) fn judge(history: &History) -> Finding {
             return Finding::Violated(conflict);
         }
     }
+    // No order of the writes leaves a key empty, unless one of them deletes it.
+    let mut is_deleted = vec![false; history.keys()];
+    calls
+        .iter()
+        .filter(|it| it.written() == Some(&Write::Set(None)))
+        .for_each(|it| is_deleted[it.key] = true);
+    let is_missed = |write: &Call| {
+        let is_empty = |read: &usize| calls[*read].found() == Some(&None);
+        write.done()
+            && write.write.is_some()
+            && !is_deleted[write.key]
+            && finals[write.key].first().is_some_and(is_empty)
+    };
     if finals.iter().any(|reads| first_difference(reads).is_some()) {
         Finding::Open("the last reads differ, but no quiet phase came before them")
+    } else if calls.iter().any(is_missed) {
+        Finding::Open("the last reads of a key still find nothing after an acknowledged write")
     } else if finals.iter().any(|reads| reads.len() > 1) {
         Finding::Satisfied
     } else {

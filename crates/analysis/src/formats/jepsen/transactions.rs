@@ -79,6 +79,13 @@ fn accesses(call: &Call, speller: &mut Speller<'_>) -> Result<Vec<Access>, Strin
         }
     };
 
+    if call.value.list().is_some_and(|asked| !are_alike(asked, steps, speller)) {
+        let asked = call.line;
+        return Err(format!(
+            "line {line}: this answer has other steps than its call on line {asked}"
+        ));
+    }
+
     let read = |(at, step)| {
         access(step, call.ok().is_some(), speller).ok_or_else(|| {
             format!(
@@ -88,6 +95,19 @@ fn accesses(call: &Call, speller: &mut Speller<'_>) -> Result<Vec<Access>, Strin
         })
     };
     (1..).zip(steps).map(read).collect()
+}
+
+/// Returns true if two lists of steps differ at most in what their reads have found.
+fn are_alike(asked: &[Datum], answered: &[Datum], speller: &Speller<'_>) -> bool {
+    let is_alike = |(one, other): (&Datum, &Datum)| match (one.list(), other.list()) {
+        (Some(one @ [Datum::Word(kind), _, ..]), Some(other @ [_, _, ..]))
+            if matches!(speller.letters(*kind), "r" | "read") =>
+        {
+            one[..2] == other[..2]
+        }
+        _ => one == other,
+    };
+    asked.len() == answered.len() && asked.iter().zip(answered).all(is_alike)
 }
 
 /// Converts one step. The value of a read is known only if the call was answered.
