@@ -1,7 +1,7 @@
 //! Finds what a valid design probably does not mean: settings without an effect, and requests that
 //! must fail.
 
-use super::model::{Access, Blueprint, CACHE_TIMEOUT, Call, Details, Kind, Mode, Part};
+use super::model::{Blueprint, CACHE_TIMEOUT, Call, Details, Kind, Mode, Part};
 use super::settings::*;
 use super::values::Values;
 use interleave_model::types::{NodeId, Span};
@@ -63,22 +63,6 @@ fn on_place(design: &Blueprint, part: &Part) -> Option<String> {
     Some(format!(
         "{name} is in no region, so it is near all of them and outlives each; give it `in={region}`{or}."
     ))
-}
-
-/// The sentence about a goal on data that cannot fail, because the design writes nothing.
-pub fn on_goal(design: &Blueprint, property: &str) -> Option<String> {
-    let mut calls = design.parts.iter().flat_map(|part| &part.calls);
-    let writes = design.requests.iter().any(|it| it.access == Access::Write)
-        || calls.any(|it| it.access == Some(Access::Write));
-    let has_queue = design.parts.iter().any(|part| part.kind == Kind::Queue);
-    let is_empty = match property {
-        "read_your_writes" => !writes,
-        "acknowledged_kept" => !writes && !has_queue,
-        _ => false,
-    };
-    is_empty.then(|| {
-        format!("`{property}` cannot fail, because nothing writes; give a request `does=write`.")
-    })
 }
 
 /// The sentences about a call.

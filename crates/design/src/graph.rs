@@ -1,6 +1,6 @@
 //! The graph of calls: its cycles, its fan-out, and the parts that it does not connect.
 
-use super::model::{Blueprint, Call, Gap, Kind, Mode, Part};
+use super::model::{Access, Blueprint, Call, Gap, Kind, Mode, Part};
 use super::problem::Problem;
 use super::settings::FAN_OUT_MAX;
 
@@ -45,7 +45,44 @@ fn fan_out(
     Ok(total)
 }
 
+/// The databases that requests can use in each way, a bit for each part.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Uses {
+    pub read: u64,
+    pub written: u64,
+    /// Those with a write that may be late or fail, while its request succeeds.
+    pub loosely_written: u64,
+}
+
 impl Blueprint {
+    /// Follows each kind of request to the databases.
+    pub fn uses(&self) -> Uses {
+        let mut uses = Uses::default();
+        for (request, kind) in self.requests.iter().enumerate().filter(|(_, it)| it.share > 0) {
+            let (mut reached, mut done) = (vec![(0, kind.access, true)], 0);
+            while let Some(&(index, access, is_needed)) = reached.get(done) {
+                let part = &self.parts[index];
+                let database = u64::from(part.kind == Kind::Database) << index;
+                match access {
+                    Access::Read => uses.read |= database,
+                    Access::Write => {
+                        uses.written |= database;
+                        uses.loosely_written |= if is_needed { 0 } else { database };
+                    }
+                }
+                for call in part.calls.iter().filter(|it| it.is_for(request) && it.chance > 0) {
+                    let is_needed = is_needed && call.is_needed() && part.kind != Kind::Queue;
+                    let next = (call.callee, call.access.unwrap_or(access), is_needed);
+                    if !reached.contains(&next) {
+                        reached.push(next);
+                    }
+                }
+                done += 1;
+            }
+        }
+        uses
+    }
+
     /// The connection that a part lacks, if it lacks one.
     pub fn gap(&self, index: usize) -> Option<Gap> {
         let part = &self.parts[index];

@@ -22,6 +22,7 @@ mod summary;
 mod values;
 
 pub use advice::late_caches;
+pub use graph::Uses;
 pub use model::*;
 pub use problem::{Line, Problem};
 pub use settings::*;
@@ -73,18 +74,11 @@ impl Composer {
     };
 }
 
-/// The warnings of a design, and those about its goals.
+/// The warnings of a design.
 fn warnings(setup: &Setup) -> Vec<String> {
     let Ok(design) = Blueprint::of(setup) else { return Vec::new() };
     let mut warnings = design.warnings();
     warnings.extend(late_caches(&design, setup));
-    for (_, words) in &setup.given {
-        if let [first, property] = &words[..]
-            && first == PROMISE
-        {
-            warnings.extend(advice::on_goal(&design, property).filter(|it| !warnings.contains(it)));
-        }
-    }
     warnings
 }
 

@@ -170,16 +170,6 @@ fn a_near_miss_suggests_only_what_the_design_has() {
 }
 
 #[test]
-fn a_goal_about_writes_needs_a_write() {
-    let lines = "database Db\ncall Users > Db\nexpect always acknowledged_kept\nrequest";
-    let warning =
-        "`acknowledged_kept` cannot fail, because nothing writes; give a request `does=write`.";
-    assert_eq!(read(&format!("{lines} post")).warnings(), [warning]);
-    assert_eq!(read(&format!("{lines} write does=read")).warnings(), [warning]);
-    assert_eq!(read(&format!("{lines} write")).warnings(), [""; 0]);
-}
-
-#[test]
 fn a_setting_without_an_effect_is_a_warning() {
     for (lines, warning) in [
         ("service A startup=1s", "`startup` of A has no effect without autoscaling (`max`)."),

@@ -109,3 +109,40 @@ fn a_search_passes_only_if_it_has_left_nothing_out() {
     let with_load = scenario("raft nodes=3 clients=1; at 0s load 5/s", "");
     expect("explore - --depth 3", &with_load, UNDECIDED, "none of the requests of `load`");
 }
+
+#[test]
+fn a_search_refutes_an_expected_property_without_a_promise() {
+    let lines = "rpc; at 1s n1 call";
+    expect("explore -", &scenario(lines, ""), HOLDS, "no violation");
+    let expected = scenario(&format!("{lines}; expect always ran_at_most_once"), "");
+    expect("explore -", &expected, FAILS, "ran_at_most_once is violated");
+}
+
+#[test]
+fn a_goal_of_a_design_passes_only_if_its_requests_test_it() {
+    let design = |lines: &str| {
+        let parts = "design; service App; database A; database B; call Users > App";
+        scenario(&format!("{parts}; {lines}; until 2s"), "")
+    };
+    let (load, goal) = ("at 0s load 50/s", "expect always read_your_writes");
+    for (write, code, words) in [
+        ("A for=write", HOLDS, "passed"),
+        ("A for=write mode=async", UNDECIDED, "can succeed before its write"),
+        ("A for=write optional=on", UNDECIDED, "can succeed before its write"),
+        ("A for=write; call App > B for=write mode=async", HOLDS, "passed"),
+        ("B for=write", UNDECIDED, "no database is both read and written"),
+    ] {
+        let lines = format!("call App > A for=read; call App > {write}; {load}; {goal}");
+        expect("check -", &design(&lines), code, words);
+    }
+    for (lines, words) in [
+        (format!("call App > A; {goal}"), "no request has been answered"),
+        (
+            format!("call App > A does=read; {load}; expect always acknowledged_kept"),
+            "no request writes",
+        ),
+        ("expect at end load.errors < 1%".to_string(), "no request of a `load` has arrived"),
+    ] {
+        expect("check -", &design(&lines), UNDECIDED, words);
+    }
+}

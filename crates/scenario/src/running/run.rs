@@ -14,6 +14,7 @@ use interleave_check::{Judgement, Limits, turns};
 use interleave_model::types::{SECOND, Span, Time};
 use interleave_sim::full_verdict::FullVerdict;
 use interleave_sim::memory;
+use interleave_sim::meter::Metric;
 use interleave_sim::meter::SLICE;
 use interleave_sim::session::{Session, Watch};
 use interleave_sim::verdict::Verdict;
@@ -366,7 +367,11 @@ impl Runner {
             since = Position { step: finding.step, at: finding.at };
         }
         let unfinished = || Conclusion::Undecided("the run did not get that far".to_string());
+        let arrivals = || run.truth()?.meter()?.total(Metric::Arrived).filter(|it| *it > 0);
         let conclusion = match (what, &pending.state) {
+            (Expectation::Fact(_, Fact::Load(it)), _) if it.is_share && arrivals().is_none() => {
+                Conclusion::Undecided("no request of a `load` has arrived".to_string())
+            }
             (_, State::Held(position)) => {
                 since = *position;
                 Conclusion::Holds

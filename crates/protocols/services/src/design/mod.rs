@@ -152,11 +152,18 @@ const CONDITIONAL: [Property; 4] = [
     Property::MessagesKept,
 ];
 
+const NO_ANSWER: Doubt = Doubt::Unmeasured("no request has been answered");
+
 impl Design {
+    fn conditional_goals(&self) -> impl Iterator<Item = Property> {
+        CONDITIONAL.into_iter().filter(|it| self.goals.contains(&it.id()))
+    }
+
     /// A goal is checked even if the design cannot guarantee it, but then a run can only refute it.
     fn doubt_goals(&self, has_failed_over: bool, verdicts: &mut Verdicts) {
-        for property in CONDITIONAL.into_iter().filter(|it| self.goals.contains(&it.id())) {
-            if let Some(why) = properties::not_guaranteed(property, &self.plan, has_failed_over) {
+        for property in self.conditional_goals() {
+            let why = properties::not_guaranteed(property, &self.plan, has_failed_over);
+            if let Some(why) = why.or_else(|| properties::not_tested(property, &self.plan)) {
                 verdicts.doubts(property).raise(Doubt::Lasting(why));
             }
         }
@@ -341,6 +348,7 @@ impl Protocol for Design {
             verdicts.waive(property, properties::not_guaranteed(property, &self.plan, true));
         }
         self.doubt_goals(false, verdicts);
+        self.conditional_goals().for_each(|it| verdicts.doubts(it).raise(NO_ANSWER));
     }
 
     fn observe_truth(
@@ -352,6 +360,12 @@ impl Protocol for Design {
     ) {
         if servers.states[node.index()].database().is_some_and(|it| it.store.epoch > 1) {
             self.doubt_goals(true, verdicts);
+        }
+        if !monitor.has_answer
+            && servers.states[node.index()].users().is_some_and(|it| it.slowest.is_some())
+        {
+            monitor.has_answer = true;
+            self.conditional_goals().for_each(|it| verdicts.doubts(it).dispel(NO_ANSWER));
         }
         properties::check(
             &self.plan,

@@ -26,6 +26,7 @@ pub struct Plan {
     places: Vec<(Option<usize>, Nodes)>,
     /// It has the entries of all queues.
     written: Written,
+    pub uses: interleave_design::Uses,
 }
 
 /// A primary with its replicas.
@@ -77,7 +78,8 @@ impl Plan {
                 }
             }
         }
-        Plan { blueprint, shards, reporters, brokers, gaps, members, places, written }
+        let uses = blueprint.uses();
+        Plan { blueprint, shards, reporters, brokers, gaps, members, places, written, uses }
     }
 
     pub fn part(&self, index: usize) -> &Part {

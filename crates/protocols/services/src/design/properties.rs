@@ -9,7 +9,7 @@ use super::node::{Node, authority, ledgers, lost_from};
 use super::plan::Plan;
 use super::stale::StaleRead;
 use interleave_blocks::phrases::counted;
-use interleave_design::{Access, Details, Kind, Reads};
+use interleave_design::{Access, Details, Kind, Reads, Uses};
 use interleave_model::types::{NodeId, NodeNames, Span};
 use interleave_sim::truth::Truth;
 use interleave_sim::verdict::Verdicts;
@@ -18,6 +18,7 @@ use interleave_sim::verdict::Verdicts;
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     writes: u64,
+    pub has_answer: bool,
 }
 
 /// Why a design does not guarantee a property, if it does not: in any run, or in one without failover.
@@ -44,6 +45,11 @@ pub fn not_guaranteed(
             Details::Database(rules) if may_fail_over && rules.failover.is_some() => {
                 Some("a node that failover has left behind can serve old values")
             }
+            Details::Database(_)
+                if plan.uses.read & plan.uses.loosely_written & 1 << index != 0 =>
+            {
+                Some("a request can succeed before its write does")
+            }
             _ => None,
         }),
         Property::AcknowledgedKept => parts.find_map(|(_, part)| match part.details {
@@ -63,6 +69,21 @@ pub fn not_guaranteed(
             (!parts.any(|(_, it)| it.kind == Kind::Queue)).then_some("there is no queue")
         }
         Property::NoRequestVanishes | Property::Answered => None,
+    }
+}
+
+/// Why no run of a design puts a property to the test, if none does.
+pub fn not_tested(property: Property, plan: &Plan) -> Option<&'static str> {
+    let Uses { read, written, .. } = plan.uses;
+    let has_queue = plan.blueprint.parts.iter().any(|it| it.kind == Kind::Queue);
+    match property {
+        Property::ReadYourWrites if read & written == 0 => {
+            Some("no database is both read and written")
+        }
+        Property::AcknowledgedKept if written == 0 && !has_queue => {
+            Some("no request writes to a database")
+        }
+        _ => None,
     }
 }
 
