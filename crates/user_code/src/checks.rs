@@ -30,8 +30,8 @@ pub const UNSEEN: &str = "not polled";
 /// The messages are counted after every so many calls. With fewer, timers would decide the count.
 pub const COUNTED_CALLS: u64 = 100;
 
-const NO_ANSWER: Doubt = Doubt::Unproven("no request has been answered");
-const NO_READ: Doubt = Doubt::Untested("no read has been answered");
+const NO_ANSWER: Doubt = Doubt::Unproven("no request has succeeded");
+const NO_READ: Doubt = Doubt::Untested("no read has succeeded");
 const NO_UPDATE: Doubt = Doubt::Untested("no update has succeeded");
 const NEVER_SETTLED: Doubt =
     Doubt::Untested("no read came after an update had had the time `settle` without faults");

@@ -67,8 +67,8 @@ fn a_majority_must_answer_during_a_long_pause() {
 #[test]
 fn code_that_has_answered_nothing_is_undecided() {
     let text = scenario("own_echo available=none; at 1s c1 echo a", "node.on('echo', () => {});");
-    expect("check -", &text, UNDECIDED, "no request has been answered");
-    expect(FUZZ, &text, UNDECIDED, "no request has been answered");
+    expect("check -", &text, UNDECIDED, "no request has succeeded");
+    expect(FUZZ, &text, UNDECIDED, "no request has succeeded");
 }
 
 #[test]
