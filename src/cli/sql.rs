@@ -102,7 +102,7 @@ fn every_order(script: &Script, out: &mut Out) -> Result<Verdict, Refusal> {
     }
     out.line(format!("-- {}", search.status()));
     Ok(match search.findings().is_empty() {
-        true if search.has_undecided => Verdict::Undecided,
+        true if search.is_undecided() => Verdict::Undecided,
         true => Verdict::Good,
         false => Verdict::Bad,
     })

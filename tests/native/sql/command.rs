@@ -50,3 +50,28 @@ fn a_lesson_marks_the_picture_and_its_buttons_send_statements() {
     let output = interleave_with(&["check", "-"], lesson);
     assert!(output.status.success(), "{output:?}");
 }
+
+#[test]
+fn statements_that_lock_rows_in_opposite_orders_leave_deadlocks_undecided() {
+    const TABLE: &str =
+        "CREATE TABLE t (id INT PRIMARY KEY, v INT); INSERT INTO t VALUES (1, 0), (2, 0);";
+    for (first, second, code) in [
+        (
+            "SELECT * FROM t ORDER BY id FOR UPDATE",
+            "SELECT * FROM t ORDER BY id DESC FOR UPDATE",
+            3,
+        ),
+        ("UPDATE t SET v = 1", "SELECT * FROM t ORDER BY id DESC FOR SHARE", 3),
+        ("INSERT INTO t VALUES (3, 0), (4, 0)", "INSERT INTO t VALUES (4, 0), (3, 0)", 3),
+        ("SELECT * FROM t ORDER BY id FOR UPDATE", "UPDATE t SET v = 1", 0),
+        ("SELECT * FROM t ORDER BY id FOR SHARE", "SELECT * FROM t ORDER BY id DESC FOR SHARE", 0),
+        ("UPDATE t SET v = 1", "SELECT * FROM t ORDER BY id DESC", 0),
+    ] {
+        for database in ["postgres", "mysql"] {
+            let text = format!("{TABLE}\n{first}; -- T1\n{second}; -- T2");
+            let (found, words) = sql(&text, &format!("{database} --every-order"));
+            assert_eq!(found, Some(code), "{database}: {text}\n{words}");
+            assert_eq!(words.contains("None has a deadlock"), code == 0, "{words}");
+        }
+    }
+}

@@ -4,6 +4,7 @@ mod serial;
 mod anomaly;
 mod elsewhere;
 mod caveats;
+mod crossing;
 mod orders;
 
 pub use caveats::caveats;

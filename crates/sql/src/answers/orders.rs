@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::anomaly::Anomaly;
+use super::crossing::Sweeps;
 use super::serial::{self, Verdict};
 use crate::database::{Database, Outcome};
 use crate::script::{Line, Script};
@@ -36,7 +37,8 @@ pub struct Search {
     /// The part of all orders that is done, from 0 to 1.
     pub progress: f64,
     /// True if some order had too many transactions to be judged.
-    pub has_undecided: bool,
+    has_undecided: bool,
+    sweeps: Sweeps,
     /// True if it has ended an open transaction with a `COMMIT` of its own.
     has_added_commit: bool,
 }
@@ -83,6 +85,7 @@ impl Search {
             orders: 0,
             progress: 0.0,
             has_undecided: false,
+            sweeps: Sweeps::default(),
             has_added_commit: false,
         })
     }
@@ -128,6 +131,11 @@ impl Search {
         self.stack.is_empty() && self.max_switches == usize::MAX
     }
 
+    /// Returns true if a search without a finding cannot rule one out.
+    pub fn is_undecided(&self) -> bool {
+        self.has_undecided || self.sweeps.crossing.is_some()
+    }
+
     /// The best orders so far, each with its title.
     pub fn findings(&self) -> Vec<(String, Script)> {
         let deadlock = self.deadlock.iter().map(|finding| ("deadlock", finding));
@@ -155,8 +163,16 @@ impl Search {
             (self.deadlock.is_some(), " At least one has a deadlock."),
             (self.anomaly.is_some(), " At least one has a result that no serial order gives."),
         ];
+        let on_deadlocks = match self.sweeps.crossing {
+            Some(sessions) => format!(
+                " Cannot rule out a deadlock: statements of {} may lock rows in opposite orders at \
+                 the same time.",
+                sessions.map(|it| self.root.db.name(it)).join(" and ")
+            ),
+            None => " None has a deadlock.".to_string(),
+        };
         let conclusions = [
-            (self.deadlock.is_none(), " None has a deadlock."),
+            (self.deadlock.is_none(), &*on_deadlocks),
             (
                 self.anomaly.is_none() && !self.has_undecided,
                 " Whatever commits fits a serial order.",
@@ -191,6 +207,7 @@ impl Search {
             };
             self.has_added_commit |= Rc::ptr_eq(&statement, &self.commit);
             node.db.enter(session, &statement);
+            node.db.steps.last().into_iter().for_each(|step| self.sweeps.note(step));
             node.sent[session] += 1;
             if !is_local {
                 break;
