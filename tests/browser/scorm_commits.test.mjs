@@ -5,6 +5,11 @@ import { runInNewContext } from 'node:vm';
 import { read } from './code.mjs';
 import { assert, journey } from './support.mjs';
 
+/** No other window is open. */
+class BroadcastChannel {
+  postMessage() {}
+}
+
 function launch() {
   const platform = { isOnline: true, server: {} };
   const [page, sent] = [{ 'cmi.interactions._count': '0' }, {}];
@@ -21,7 +26,7 @@ function launch() {
   };
   const window = { API: { LMSInitialize: () => 'true', LMSCommit: commit, LMSFinish: commit, LMSGetValue: (name) => page[name] ?? '', LMSSetValue: set } };
   const addEventListener = (_, listener) => { platform.leave = listener; };
-  runInNewContext(read('crates/lesson/src/export/scorm.js'), { window, location: { hash: '' }, performance, addEventListener });
+  runInNewContext(read('crates/lesson/src/export/scorm.js'), { window, location: { hash: '' }, performance, addEventListener, BroadcastChannel });
 
   platform.save = (score, id) => {
     const interactions = id ? [{ id, kind: 'choice', response: 'a', patterns: ['a'], right: true }] : [];

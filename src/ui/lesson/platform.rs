@@ -140,6 +140,7 @@ impl Platform {
             save.call1(&self.connection, &json.into()).ok()?.is_truthy().then_some(detail)
         });
         let notice = match detail {
+            None if property(&self.connection, "isElsewhere").is_truthy() => Some(words::ELSEWHERE),
             None => Some(words::NOT_SAVED),
             // Without a commit, it is not known whether an earlier failure is over.
             Some(_) if !is_urgent => return true,

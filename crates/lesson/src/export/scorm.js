@@ -168,8 +168,18 @@
     learner,
     // Earlier packages kept the answers in the browser, under this name. A new attempt has none.
     formerLearner: state || get('core.entry') === 'ab-initio' ? '' : learner,
+    isElsewhere: false,
     /** @param {string} json */
     save: (json) => isOpen && save(JSON.parse(json)),
   };
+
+  // Each save replaces the whole attempt, so only the window that was opened last may save.
+  const windows = new BroadcastChannel(`interleave-attempt ${location.pathname} ${learner}`);
+  windows.onmessage = () => {
+    isOpen = false;
+    interleavePlatform.isElsewhere = true;
+  };
+  if (isOpen) windows.postMessage('opened');
+
   Object.assign(window, { interleavePlatform });
 })();

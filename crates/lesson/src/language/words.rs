@@ -122,6 +122,7 @@ words! {
     REOPENED = "This lesson has changed. Please redo:",
 
     NOT_SAVED = "The learning platform has not saved your progress. Check your connection, or open this activity again.",
+    ELSEWHERE = "This activity is now open in another window. Continue there, because this window no longer saves.",
     NO_PLATFORM = "No learning platform was found. Your results stay in this browser.",
     TASKS_CHANGED = "Some tasks have changed, and your answers to them are gone. The platform keeps your score.",
     UNREADABLE = "Your saved progress cannot be read. The platform keeps your score.",
