@@ -262,10 +262,10 @@ impl Exercise {
 
     /// Judges an attempt at this exercise of `step`. The error says what cannot be read.
     ///
-    /// Code takes seconds to judge. [`CodeTask::refute`] does that in turns.
+    /// Code takes seconds to judge. [`CodeTask::refute_result`] does that in turns.
     pub fn judge(&self, step: &Step, attempt: &Attempt) -> Result<Verdict, String> {
         if let Some(task) = CodeTask::of(step) {
-            let refutation = finish(task.refute(attempt.code().unwrap_or_default()))?;
+            let refutation = finish(task.refute_result(attempt.code().unwrap_or_default()))?;
             return Ok(Verdict::of_code(refutation.map(|it| it.why)));
         }
         self.replay(step, attempt).map(|(verdict, _)| verdict)

@@ -135,7 +135,7 @@ impl Review<'_> {
         if task.is_solved_by(&task.start, progress).await {
             self.error(self.block(), "the code survives before the reader changes anything");
         }
-        if task.plan.rigour == Rigour::Task {
+        if !self.step.is_lenient {
             task.plan.rigour = Rigour::Full;
         }
         if let Some(solution) = &task.solution {

@@ -176,7 +176,7 @@ impl Record {
             }
             (Task::Exercise(exercise), _, Some(attempt)) => match CodeTask::of(step) {
                 Some(task) => {
-                    matches!(task.refute(attempt.code().unwrap_or_default()).await, Ok(None))
+                    matches!(task.refute_result(attempt.code().unwrap_or_default()).await, Ok(None))
                 }
                 None => matches!(exercise.replay(step, attempt), Ok((Verdict::Solved(_), _))),
             },

@@ -188,7 +188,7 @@ fn the_invariant_of_the_raft_challenge_refuses_a_log_that_is_no_array() {
 }
 
 #[test]
-fn code_that_hides_its_state_solves_the_raft_challenge_only_in_edition_6() {
+fn code_that_hides_its_state_keeps_its_mark_for_the_raft_challenge_only_in_edition_6() {
     let earlier = editions::in_edition("challenge-build-raft", 6).expect("a version");
     let [then, now] =
         [&earlier.text().expect("a text"), todays_raft()].map(|it| raft_tasks(it).remove(1));
@@ -198,8 +198,9 @@ fn code_that_hides_its_state_solves_the_raft_challenge_only_in_edition_6() {
     {
         let code = solution.replace(shown, hidden);
         assert_ne!(code, solution);
-        assert_eq!(finish(then.refute(&code)), Ok(None));
-        assert!(finish(now.refute(&code)).unwrap().expect("a failure").why.contains("must show"));
+        assert_eq!(finish(then.refute_result(&code)), Ok(None));
+        let refutation = finish(now.refute_result(&code)).unwrap().expect("a failure");
+        assert!(refutation.why.contains("must show"));
     }
 }
 
@@ -222,6 +223,12 @@ fn a_task_needs_the_fields_of_its_invariants_and_its_author_hears_of_a_silent_on
     expect("check -", &sound, HOLDS, "passed");
     let refutation = finish(task(&sound).refute(ECHO)).unwrap().expect("no solution");
     assert!(refutation.is_undecided && refutation.why.contains("`count`"), "{refutation:?}");
+
+    // Earlier versions ignored a node's assertions in a task without timed faults.
+    let slip = format!("node.show({{ count: 1 }}); console.assert(false); {ECHO}");
+    assert!(finish(task(&sound).refute(&slip)).unwrap().is_some());
+    assert_eq!(finish(task(&sound).refute_result(&slip)), Ok(None));
+    assert!(finish(task(&sound).refute_result("")).unwrap().is_some());
 
     let silent = lesson("{ if (nodes.some((it) => it.count === 2)) return false; }");
     expect("check -", &silent, UNDECIDED, "has not returned true or false");

@@ -32,6 +32,8 @@ pub struct CodeTask {
     /// The author's solution.
     pub solution: Option<String>,
     scenario: String,
+    /// True for a task of an edition whose tests had no outcome *undecided*.
+    is_of_lenient_edition: bool,
 }
 
 /// Why some code is no solution.
@@ -74,12 +76,13 @@ impl CodeTask {
     pub fn of(step: &Step) -> Option<CodeTask> {
         let Task::Exercise(exercise) = &step.task else { return None };
         let mut plan = plan::read(&exercise.done_when)?;
-        plan.rigour = if step.is_lenient { Rigour::Lenient } else { Rigour::Task };
+        plan.rigour = Rigour::Task;
         Some(CodeTask {
             plan,
             start: code_in(&step.scenario),
             solution: exercise.solution.first().cloned(),
             scenario: step.scenario.clone(),
+            is_of_lenient_edition: step.is_lenient,
         })
     }
 
@@ -93,6 +96,24 @@ impl CodeTask {
     /// An error is never the code's fault: the task's scenario is wrong, or the interpreter is missing.
     pub async fn refute(&self, code: &str) -> Result<Option<Refutation>, String> {
         self.refute_watched(code, &Cell::default()).await
+    }
+
+    /// Like [`CodeTask::refute`], for code that was saved or handed in as a solution.
+    ///
+    /// An earlier release may have accepted it, so it also passes on that release's terms: with slips if
+    /// the task has no timed faults, and with doubts if the task is of an early edition.
+    pub async fn refute_result(&self, code: &str) -> Result<Option<Refutation>, String> {
+        let (refutation, mut former) = (self.refute(code).await?, self.clone());
+        former.plan.is_lenient = !self.plan.is_timed();
+        if self.is_of_lenient_edition {
+            former.plan.rigour = Rigour::Lenient;
+        }
+        let is_excused = match &refutation {
+            Some(_) if former.plan.is_lenient => former.is_solved_by(code, &Cell::default()).await,
+            Some(it) => it.is_undecided && self.is_of_lenient_edition,
+            None => false,
+        };
+        Ok(refutation.filter(|_| !is_excused))
     }
 
     /// Returns true for a solution. It shrinks no failure.

@@ -22,8 +22,6 @@ pub fn read(goal: &str) -> Option<Plan> {
     plan.stages = words.next()?.split(',').map(stage).collect::<Option<_>>()?;
     plan.runs = runs(words.next()?)?;
     plan.first_seed = words.next()?.parse().ok()?;
-    // Code that has solved a task without timed faults may have slips that passed at the time.
-    plan.is_lenient = !plan.is_timed();
     Some(plan)
 }
 

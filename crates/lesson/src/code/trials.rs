@@ -6,7 +6,7 @@ use std::task::Poll;
 use super::{CodeTask, Refutation};
 use interleave_check::turns::{Work, turn};
 
-/// The result of [`CodeTask::refute`].
+/// The result of [`CodeTask::refute_result`].
 pub type Trial = Result<Option<Refutation>, String>;
 
 /// The tests for one task.
@@ -34,7 +34,7 @@ impl Trials {
         if !self.done.contains_key(code) {
             let work = self.running.entry(code.to_string()).or_insert_with(|| {
                 let (task, code) = (self.task.clone(), code.to_string());
-                Box::pin(async move { task.refute(&code).await })
+                Box::pin(async move { task.refute_result(&code).await })
             });
             let Poll::Ready(trial) = turn(work.as_mut()) else { return None };
             self.running.remove(code);

@@ -122,7 +122,7 @@ pub fn read_full(id: &str, text: &str) -> Result<FullLesson, String> {
     Reading::of(id, text).opened().map_err(|error| error.to_string())
 }
 
-/// Lets the code tasks of an early edition accept all solutions that they accepted then.
+/// Lets the code tasks of an early edition keep the marks that they gave then.
 fn mark_lenient_tasks(lesson: &mut FullLesson) {
     const LENIENT: &[&str] = include!(concat!(env!("OUT_DIR"), "/lenient.rs"));
     if lesson.steps.iter().any(Step::has_code_task) && LENIENT.contains(&&*lesson.fingerprint()) {
