@@ -45,7 +45,7 @@ impl Workload for Kafka {
 
     fn checker(params: &Params) -> KafkaChecker {
         let servers = Self::terms(params).peers as usize;
-        match Param::STRICT.get(params) && !Param::LIKE_MAELSTROM.get(params) {
+        match Param::STRICT.get(params) {
             true => KafkaChecker::judging_commits(servers),
             false => KafkaChecker::new(servers),
         }
