@@ -14,6 +14,7 @@ use crate::explore::{End, Gap, Gaps, Limits, Search};
 use crate::parallel;
 use crate::protocols::blocks::phrases::counted;
 use crate::scenario::Scenario;
+use crate::scenario::expect::Expectation;
 use crate::sim::info::Faults;
 
 /// The default maximum number of states.
@@ -93,8 +94,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         parallel::for_each(&search.ranges(count, size), expand, |done| expansions.push(done));
         expansions.into_iter().for_each(|expansion| search.absorb(expansion));
     }
-    let (seconds, has_clients) = (start.elapsed().as_secs_f64(), scenario.names().clients > 0);
-    let outcome = Outcome::of(&search, (bounds, limits), has_clients, seconds);
+    let outcome = Outcome::of(&search, (bounds, limits), &scenario, start.elapsed().as_secs_f64());
     match options.json {
         true => out.json(&outcome.to_json()),
         false => outcome.print(out),
@@ -126,6 +126,8 @@ struct Outcome {
     gaps: Gaps,
     /// True if the scenario has clients, whose history the search does not judge.
     has_clients: bool,
+    /// The lines that expect something of the scenario's own run, which the search does not judge.
+    unchecked: Vec<String>,
     generated: u64,
     levels: Vec<u32>,
     seconds: f64,
@@ -144,10 +146,14 @@ impl Outcome {
     fn of(
         search: &Search<Schedules>,
         (bounds, limits): (Bounds, Limits),
-        has_clients: bool,
+        scenario: &Scenario,
         seconds: f64,
     ) -> Outcome {
         let model = search.model();
+        let unchecked = scenario
+            .expects
+            .iter()
+            .filter(|it| !matches!(it.what, Expectation::Holds(_) | Expectation::Violated(_)));
         let end = search.end().unwrap_or(End::States);
         let found = match end {
             End::Violated(state, _) => {
@@ -167,7 +173,10 @@ impl Outcome {
             limits,
             end,
             gaps: model.gaps(),
-            has_clients,
+            has_clients: scenario.names().clients > 0,
+            unchecked: unchecked
+                .map(|it| format!("line {}, `expect {}`", it.line, it.text))
+                .collect(),
             generated: search.generated(),
             levels: search.levels(),
             seconds,
@@ -215,6 +224,9 @@ impl Outcome {
             None => {
                 if self.has_clients {
                     out.line(format!("{id}: checks the properties, not the clients' history"));
+                }
+                for line in &self.unchecked {
+                    out.line(format!("{id}: does not check {line}; `check` does"));
                 }
                 out.line(format!("{id}: {}", self.coverage()));
                 self.gaps.iter().for_each(|gap| out.line(format!("{id}: {}", gap.sentence())));

@@ -218,7 +218,8 @@ impl Scenario {
 
     fn setting_warnings_in(&self, text: &Document) -> Vec<String> {
         let mut all = self.titled(&|lane| {
-            let mut warnings = lane.warnings_on(lane.setup.network);
+            let cost = lane.message_cost(0).max(lane.message_cost(Time::MAX));
+            let mut warnings = lane.timing_warnings(lane.setup.network, cost);
             let (entry, place) = (lane.entry, usize::from(!std::ptr::eq(lane, self)));
             warnings.extend(entry.composer.into_iter().flat_map(|it| (it.warnings)(&lane.setup)));
             warnings.extend(entry.kind.given.blame(&lane.setup).map(|blame| blame + "."));
@@ -263,8 +264,12 @@ impl Scenario {
     /// Describes the settings of this run alone that cannot work on a network.
     #[doc(hidden)]
     pub fn warnings_on(&self, network: LinkConditions) -> Vec<String> {
+        self.timing_warnings(network, self.message_cost(0))
+    }
+
+    fn timing_warnings(&self, network: LinkConditions, message_cost: Time) -> Vec<String> {
         let Setup { params, clients, script, .. } = &self.setup;
-        let round_trip = self.setup.slowest_link(network).round_trip() + 2 * self.message_cost();
+        let round_trip = self.setup.slowest_link(network).round_trip() + 2 * message_cost;
         let mut warnings = self.entry.warnings(params, round_trip);
         if params.clients > 0 {
             let timeout = ("clients timeout", clients.timeout);
@@ -282,11 +287,11 @@ impl Scenario {
         warnings
     }
 
-    /// The time that the initial limits of all links and all servers add to a message.
-    fn message_cost(&self) -> Time {
-        let initial = self.setup.script.iter().take_while(|line| line.moment.at == 0);
+    /// The time that the limits of all links and all servers add to a message at some moment.
+    fn message_cost(&self, at: Time) -> Time {
+        let earlier = self.setup.script.iter().take_while(|line| line.moment.at <= at);
         let (mut sending, mut serving) = (0, 0);
-        for line in initial {
+        for line in earlier {
             match line.action {
                 Action::Bandwidth(None, rate) => {
                     sending = (USUAL_SIZE * SECOND).checked_div(rate).unwrap_or(0)

@@ -114,6 +114,8 @@ fn a_search_passes_only_if_it_has_left_nothing_out() {
 fn a_search_refutes_an_expected_property_without_a_promise() {
     let lines = "rpc; at 1s n1 call";
     expect("explore -", &scenario(lines, ""), HOLDS, "no violation");
+    let of_one_run = scenario(&format!("{lines}; expect recovered"), "");
+    expect("explore -", &of_one_run, HOLDS, "does not check line 4, `expect recovered`");
     let expected = scenario(&format!("{lines}; expect always ran_at_most_once"), "");
     expect("explore -", &expected, FAILS, "ran_at_most_once is violated");
 }
@@ -145,4 +147,10 @@ fn a_goal_of_a_design_passes_only_if_its_requests_test_it() {
     ] {
         expect("check -", &design(&lines), UNDECIDED, words);
     }
+}
+
+#[test]
+fn a_later_limit_that_outlasts_the_timeouts_gets_a_warning() {
+    let lines = "raft nodes=3 clients=1; at 1s bandwidth 500B/s; at 2s c1 put x 1";
+    expect("check -", &scenario(lines, ""), HOLDS, "should be longer than");
 }

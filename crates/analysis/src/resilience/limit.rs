@@ -81,7 +81,11 @@ impl Tried {
 impl Limit {
     /// The result in a sentence about some `goals`, such as `other goals`.
     pub fn headline(&self, goals: &str) -> String {
-        let the = if self.measured.is_some() { "The" } else { "First estimate: the" };
+        let the = match self.measured {
+            None => "First estimate: the",
+            Some(_) if self.is_cut_short => "At first, the",
+            Some(_) => "The",
+        };
         let how = match (&self.holds, &self.breaks) {
             _ if let Some(Range { from, to }) = self.range => match (from, to.map(show_rate)) {
                 (Some(from), Some(to)) => {
