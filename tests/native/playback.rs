@@ -122,6 +122,17 @@ fn a_client_of_a_free_play_no_longer_asks_when_it_has_its_answer() {
 }
 
 #[test]
+fn a_request_behind_another_one_says_that_it_waits() {
+    let mut lab = open(free_play::ALL[4].text);
+    lab.apply(Command::SeekTime(2_300 * MILLISECOND));
+    take(&mut lab, "c1 write x 7");
+    assert_eq!(caption(&lab), "Alice asks to set x to 7.");
+    lab.apply(Command::SeekTime(2_310 * MILLISECOND));
+    take(&mut lab, "c1 write x 8");
+    assert_eq!(caption(&lab), "Alice asks to set x to 8. This waits for an earlier request.");
+}
+
+#[test]
 fn a_free_play_tells_the_answer_to_a_request_when_it_arrives() {
     let mut lab = open(free_play::ALL[4].text);
     lab.apply(Command::SeekTime(2_300 * MILLISECOND));

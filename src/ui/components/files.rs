@@ -151,10 +151,8 @@ fn open_file(store: &Store, file: File) {
             Some(text) if is_small_log(&text) => {
                 return store.send(Command::OpenLog(name.into(), text.into()));
             }
-            Some(text) if text.len() <= MAX_TEXT => match undecoded {
-                None => return store.send(Command::OpenText(text)),
-                Some(error) => format!("cannot be read: {error}."),
-            },
+            Some(_) if let Some(error) = undecoded => format!("cannot be read: {error}."),
+            Some(text) if text.len() <= MAX_TEXT => return store.send(Command::OpenText(text)),
             None if size <= MAX_HISTORY as f64 => "cannot be read.".to_string(),
             _ => format!(
                 "is too large: a scenario has at most {} KiB, a lesson {} MiB, a log {} MiB, and a \

@@ -196,9 +196,12 @@ fn found(parsed: &ParsedLog, format: Option<&str>, chosen: &UseStateHandle<usize
     html! {
         <>
             <p>{events}{format}</p>
-            if let Some((line, text)) = &parsed.unread {
+            if let Some((line, text, more)) = &parsed.unread {
                 <p class="doc">
                     {format!("Line {line} belongs to no event: ")}<code>{text}</code>
+                    if *more > 0 {
+                        <br/>{format!("In all, {} lines are left out.", more + 1)}
+                    }
                 </p>
             }
             if parsed.executions.len() > 1 {
@@ -237,9 +240,13 @@ fn summary(drawable: &Drawable) -> String {
         1 => "One host".to_string(),
         count => format!("{count} hosts"),
     };
-    let (ordered, concurrent) = drawable.pairs;
+    let [(ordered, are), (concurrent, are_too)] =
+        <[u64; 2]>::from(drawable.pairs).map(|count| match count {
+            1 => ("1 pair".to_string(), "is"),
+            _ => (format!("{count} pairs"), "are"),
+        });
     format!(
-        "{count}: {}. {ordered} pairs of events are causally ordered; {concurrent} pairs are \
+        "{count}: {}. {ordered} of events {are} causally ordered; {concurrent} {are_too} \
          concurrent.",
         hosts.join(", ")
     )

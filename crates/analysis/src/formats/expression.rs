@@ -216,9 +216,13 @@ impl Source {
         executions
     }
 
-    /// The first line that belongs to no event and is neither empty nor a comment (`#`).
-    pub fn unread(&self, executions: &[Execution], delimited: bool) -> Option<(u32, &str)> {
-        self.unread_lines(executions).find(|(_, text)| !(delimited && is_delimiter(text)))
+    /// The lines that belong to no event and are neither empty nor a comment (`#`).
+    pub fn unread(
+        &self,
+        executions: &[Execution],
+        delimited: bool,
+    ) -> impl Iterator<Item = (u32, &str)> {
+        self.unread_lines(executions).filter(move |(_, text)| !(delimited && is_delimiter(text)))
     }
 
     /// All such lines, delimiters included.

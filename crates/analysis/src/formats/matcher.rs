@@ -276,6 +276,6 @@ mod tests {
             .collect();
         let two = vec![(5, 6, "y"), (7, 8, "z")];
         assert_eq!(seen, [("one", vec![(2, 3, "x")]), ("two", two)]);
-        assert_eq!(source.unread(&found, true), None);
+        assert_eq!(source.unread(&found, true).next(), None);
     }
 }

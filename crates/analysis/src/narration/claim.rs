@@ -3,9 +3,10 @@
 use std::rc::Rc;
 
 use interleave_model::types::NodeId;
+use interleave_sim::action::Action;
 use interleave_sim::info::{Importance, MarkKind};
 use interleave_sim::session::{Outcome, Session};
-use interleave_sim::trace::Event;
+use interleave_sim::trace::{Event, EventKind};
 use interleave_sim::{Outlook, Prospect, explain};
 
 /// A fact that a later event may end.
@@ -59,6 +60,17 @@ impl Claim {
             }
         }
         claims
+    }
+
+    /// If an event is a request that waits for its turn, the claim that the earlier one is open.
+    pub fn queued(event: &Event, run: &dyn Session) -> Option<Claim> {
+        let EventKind::Action { action: Action::Request { client, .. }, no_effect: None } =
+            event.kind
+        else {
+            return None;
+        };
+        let earlier = open_call(client, run).filter(|step| *step < event.step)?;
+        Some(Claim::Waits(client, Some(earlier)))
     }
 
     /// The claim that a node has its present role.

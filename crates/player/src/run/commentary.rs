@@ -91,12 +91,17 @@ impl Player {
         let steps = (1..=run.step_count()).rev();
         let mut instant = steps.map_while(|step| run.event(step).filter(|event| event.at == at));
         let event = instant.find(|event| matches!(&event.kind, EventKind::Action { action, .. } if !is_background(action)))?;
+        let queued = Claim::queued(&event, &*run);
         let action = match reconnected(&*run) {
             Some(node) => format!("{} is connected again.", self.teller().name(node)),
             None if self.keeps_silent(&event) => String::new(),
+            None if queued.is_some() => {
+                self.teller().sentence(&event) + " This waits for an earlier request."
+            }
             None => self.teller().sentence(&event),
         };
-        let action = Comment::new(run.now(), &action, Claim::of(&event, &*run));
+        let claims = Claim::of(&event, &*run).into_iter().chain(queued).collect();
+        let action = Comment::new(run.now(), &action, claims);
         let mut commentary =
             Commentary::new(&*run, action, &|| slice.is_longer_than(LOOK_AHEAD_MS));
         if self.source.free_play.is_some() {

@@ -30,7 +30,7 @@ pub(super) fn server(state: &State, latest: u64) -> Card {
     if state.has_new_disk() {
         card = card.about("old_ring").text("empty disk", Tone::Suspect);
     } else if state.number() < latest {
-        let text = format!("old ring: {} of {latest}", state.number());
+        let text = format!("old ring: v{}, not v{latest}", state.number());
         card = card.about("old_ring").text(text, Tone::Suspect);
     }
     let card = card.about("sending");
