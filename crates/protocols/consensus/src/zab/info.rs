@@ -14,7 +14,7 @@ pub(super) static INFO: Info = Info {
     title: "Zab",
     summary: "ZooKeeper's servers agree on whole histories, so each leader's changes keep their order.",
     reference: "Junqueira, Reed and Serafini, Zab, DSN 2011",
-    revision: 4,
+    revision: 5,
     servers: Count { default: 3, min: 1, max: SERVERS_MAX as u32 },
     clients: Count { default: 1, min: 0, max: 8 },
     params: Param::INFOS,

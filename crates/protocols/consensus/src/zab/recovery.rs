@@ -15,7 +15,6 @@ use interleave_blocks::pacing::{self, FEW, is_jammed};
 use interleave_blocks::quorum::{bit, nodes};
 use interleave_blocks::sessions::Requests;
 use interleave_model::types::NodeId;
-use interleave_sim::declare::Unhashed;
 use interleave_sim::protocol::Cx;
 
 /// The leader's steps.
@@ -287,7 +286,7 @@ impl Zab {
                 && history.last() > *received
             {
                 *received = history.last();
-                state.fetched = Unhashed(Some((epoch, *received)));
+                state.fetched = Some((epoch, *received));
                 self.reset_timeout(cx);
                 self.answer_leader(state, cx);
             }
@@ -300,7 +299,7 @@ impl Zab {
             history.after(own.last()).for_each(|transaction| own.0.push(transaction.clone()));
             history = own;
         }
-        (follower.step, state.fetched) = (Step::Writing(history), Unhashed(None));
+        (follower.step, state.fetched) = (Step::Writing(history), None);
         self.reset_timeout(cx);
 
         if self.flaws.epoch_before_history {

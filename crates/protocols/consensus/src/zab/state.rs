@@ -35,7 +35,7 @@ pub struct State {
     pub(super) machine: Rc<Machine>,
     /// The epoch and the end of the pieces of a leader's history that it has in memory. They outlast a
     /// timeout, so that a long transfer goes on where it has stopped.
-    pub(super) fetched: Unhashed<Option<(u64, Zxid)>>,
+    pub(super) fetched: Option<(u64, Zxid)>,
     /// How many transactions it had delivered before a crash, for pictures.
     pub(super) recalled: Unhashed<u64>,
     /// The transactions that it gave up when it last adopted a history, for pictures.
@@ -176,7 +176,7 @@ impl State {
             role: Role::Looking(Election::default()),
             delivered: 0,
             machine: Rc::default(),
-            fetched: Unhashed(None),
+            fetched: None,
             recalled: Unhashed(0),
             discarded: Unhashed(Rc::default()),
         }
