@@ -66,6 +66,29 @@ impl Error {
         self.describe(dialect).0
     }
 
+    /// Returns true if the statement does not fit the tables, whatever rows they hold.
+    pub(crate) fn is_misfit(&self) -> bool {
+        matches!(
+            self,
+            Error::NoTable(_)
+                | Error::NoColumn(_)
+                | Error::NoIndex(_)
+                | Error::NoArbiter
+                | Error::AmbiguousColumn(_)
+                | Error::AmbiguousOrder(_)
+                | Error::NoPosition(_)
+                | Error::ConstantOrder
+                | Error::ColumnTwice(_)
+                | Error::AssignedTwice(_)
+                | Error::ValueCount
+                | Error::NoOperator(_)
+                | Error::TypeMismatch(..)
+                | Error::Ungrouped(_)
+                | Error::MisplacedAggregate
+                | Error::LockedAggregate
+        )
+    }
+
     pub fn message(&self, dialect: Dialect) -> String {
         self.describe(dialect).1
     }

@@ -53,8 +53,7 @@ fn a_lesson_marks_the_picture_and_its_buttons_send_statements() {
 
 #[test]
 fn statements_that_lock_rows_in_opposite_orders_leave_deadlocks_undecided() {
-    const TABLE: &str =
-        "CREATE TABLE t (id INT PRIMARY KEY, v INT); INSERT INTO t VALUES (1, 0), (2, 0);";
+    const TABLE: &str = "CREATE TABLE t (id INT PRIMARY KEY, v INT, u INT UNIQUE); INSERT INTO t VALUES (1, 0, 1), (2, 0, 2);";
     for (first, second, code) in [
         (
             "SELECT * FROM t ORDER BY id FOR UPDATE",
@@ -62,7 +61,17 @@ fn statements_that_lock_rows_in_opposite_orders_leave_deadlocks_undecided() {
             3,
         ),
         ("UPDATE t SET v = 1", "SELECT * FROM t ORDER BY id DESC FOR SHARE", 3),
-        ("INSERT INTO t VALUES (3, 0), (4, 0)", "INSERT INTO t VALUES (4, 0), (3, 0)", 3),
+        ("INSERT INTO t (id) VALUES (3), (4)", "INSERT INTO t (id) VALUES (4), (3)", 3),
+        (
+            "INSERT INTO t VALUES (3, 0, 7), (4, 0, 8)",
+            "INSERT INTO t VALUES (5, 0, 8), (6, 0, 7)",
+            3,
+        ),
+        (
+            "INSERT INTO t (id, v) VALUES (3, 1), (4, 2)",
+            "INSERT INTO t (id, v) VALUES (5, 2), (6, 1)",
+            0,
+        ),
         ("SELECT * FROM t ORDER BY id FOR UPDATE", "UPDATE t SET v = 1", 0),
         ("SELECT * FROM t ORDER BY id FOR SHARE", "SELECT * FROM t ORDER BY id DESC FOR SHARE", 0),
         ("UPDATE t SET v = 1", "SELECT * FROM t ORDER BY id DESC", 0),
@@ -74,4 +83,11 @@ fn statements_that_lock_rows_in_opposite_orders_leave_deadlocks_undecided() {
             assert_eq!(words.contains("None has a deadlock"), code == 0, "{words}");
         }
     }
+}
+
+#[test]
+fn a_misspelt_column_leaves_the_search_undecided() {
+    let text = "CREATE TABLE t (id INT PRIMARY KEY, v INT);\nUPDATE t SET w = 1; -- T1\nDELETE FROM t; -- T2";
+    let (code, words) = sql(text, "postgres --every-order");
+    assert!(code == Some(3) && words.contains("T1 fails in every order: column"), "{words}");
 }

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use super::anomaly::Anomaly;
 use super::crossing::Sweeps;
 use super::serial::{self, Verdict};
-use crate::database::{Database, Outcome};
+use crate::database::{Database, Outcome, Step};
 use crate::script::{Line, Script};
 use crate::syntax::tree::Command;
 use crate::syntax::{Refusal, Statement};
@@ -39,6 +39,8 @@ pub struct Search {
     /// True if some order had too many transactions to be judged.
     has_undecided: bool,
     sweeps: Sweeps,
+    /// The first statement that does not fit the tables, and its error. It hides what it would do.
+    misfit: Option<String>,
     /// True if it has ended an open transaction with a `COMMIT` of its own.
     has_added_commit: bool,
 }
@@ -86,6 +88,7 @@ impl Search {
             progress: 0.0,
             has_undecided: false,
             sweeps: Sweeps::default(),
+            misfit: None,
             has_added_commit: false,
         })
     }
@@ -133,7 +136,7 @@ impl Search {
 
     /// Returns true if a search without a finding cannot rule one out.
     pub fn is_undecided(&self) -> bool {
-        self.has_undecided || self.sweeps.crossing.is_some()
+        self.has_undecided || self.sweeps.crossing.is_some() || self.misfit.is_some()
     }
 
     /// The best orders so far, each with its title.
@@ -186,6 +189,7 @@ impl Search {
         ];
         let sentences = findings.iter().chain(conclusions.iter().filter(|_| is_done));
         text.extend(sentences.filter(|(holds, _)| *holds).map(|(_, sentence)| *sentence));
+        text.extend(self.misfit.iter().map(|it| format!(" But {it}.")));
         text
     }
 
@@ -207,13 +211,21 @@ impl Search {
             };
             self.has_added_commit |= Rc::ptr_eq(&statement, &self.commit);
             node.db.enter(session, &statement);
-            node.db.steps.last().into_iter().for_each(|step| self.sweeps.note(step));
+            node.db.steps.last().into_iter().for_each(|step| self.note(step, &node.db));
             node.sent[session] += 1;
             if !is_local {
                 break;
             }
         }
         self.stack.push(node);
+    }
+
+    fn note(&mut self, step: &Step, db: &Database) {
+        self.sweeps.note(step);
+        if let Some(error) = step.error().filter(|it| self.misfit.is_none() && it.is_misfit()) {
+            let (session, error) = (db.name(step.session), error.message(self.script.dialect));
+            self.misfit = Some(format!("a statement of {session} fails in every order: {error}"));
+        }
     }
 
     fn judge(&mut self, node: &Node) {
