@@ -1,7 +1,7 @@
 //! The end of a test of logs: clients poll all keys from the start, until every message has been seen.
 //!
 //! As in Maelstrom's `kafka.clj`, they give up after ten seconds, and a message that no poll has
-//! delivered by then fails the test.
+//! delivered by then fails the test. Then they list the committed offsets.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -22,6 +22,9 @@ const PAUSE: Time = 200 * MILLISECOND;
 /// A client's first poll after this time is its last.
 const PATIENCE: Time = 10 * SECOND;
 
+/// So many keys fit into one word of a scenario.
+const LISTED_KEYS: usize = 20;
+
 pub struct LastPolls {
     began_at: Time,
     /// The clients that are not done.
@@ -29,16 +32,20 @@ pub struct LastPolls {
     /// The first poll of each, and its further ones.
     from_start: String,
     onward: String,
+    /// The request for the committed offsets of the first keys, if there are any.
+    pub list: Option<String>,
 }
 
 impl LastPolls {
-    pub fn new(run: &Run, clients: impl Iterator<Item = NodeId>) -> LastPolls {
+    pub fn new(run: &Run, clients: &[NodeId]) -> LastPolls {
         let keys = BTreeSet::from_iter(run.calls().iter().filter_map(sent_key));
         let poll = |offset| {
             Kafka::print_op(&KafkaOp::Poll(keys.iter().map(|key| (key.clone(), offset)).collect()))
         };
         let (from_start, onward) = (poll(Some(0)), poll(None));
-        LastPolls { began_at: run.now(), clients: clients.collect(), from_start, onward }
+        let list = (!keys.is_empty())
+            .then(|| Kafka::print_op(&KafkaOp::List(keys.into_iter().take(LISTED_KEYS).collect())));
+        LastPolls { began_at: run.now(), clients: clients.to_vec(), from_start, onward, list }
     }
 
     /// Returns the polls to send now, or `None` when all clients are done.

@@ -207,7 +207,7 @@ impl Driver<'_> {
         let end = *self.tested.settled_at.insert(self.tested.run.now()) + LAST_PHASE;
         let clients = self.tested.run.names().clients().take(self.plan.nodes as usize);
         if workload.name == last_polls::WORKLOAD {
-            return self.poll_to_the_end(LastPolls::new(&self.tested.run, clients));
+            return self.poll_to_the_end(&Vec::from_iter(clients));
         }
         for client in clients {
             last.iter().try_for_each(|op| self.request(client, op))?;
@@ -215,12 +215,16 @@ impl Driver<'_> {
         self.wait_while(|it| it.now() < end && !busy_clients(&it.tested.run).is_empty())
     }
 
-    fn poll_to_the_end(&mut self, mut polls: LastPolls) -> Result<(), Stop> {
+    fn poll_to_the_end(&mut self, clients: &[NodeId]) -> Result<(), Stop> {
+        let mut polls = LastPolls::new(&self.tested.run, clients);
         while let Some(due) = polls.due(&self.tested.run) {
             due.iter().try_for_each(|(client, op)| self.request(*client, op))?;
             self.run_to(self.now() + last_polls::STEP)?;
         }
-        Ok(())
+        let Some(list) = polls.list else { return Ok(()) };
+        clients.iter().try_for_each(|client| self.request(*client, &list))?;
+        let end = self.now() + LAST_PHASE;
+        self.wait_while(|it| it.now() < end && !busy_clients(&it.tested.run).is_empty())
     }
 
     fn load(&mut self) -> Result<(), Stop> {

@@ -48,6 +48,13 @@ fn the_first_poll_has_no_keys_and_the_last_ones_have_all() {
     assert!(desk.run("check store/kafka.passed.scenario").status.success());
 }
 
+#[test]
+fn forgotten_commits_fail_a_test_that_is_shorter_than_settle() {
+    let Some(module) = go(Form::Module) else { return };
+    let flags = "-w kafka --no-shrink --node-count 1 --rate 50 --time-limit 3 kafka-forgetful";
+    says(&Desk::new().test(module, flags)["because"], "lists no committed offset");
+}
+
 /// Where dirty reads are allowed, no single answer proves that an append is missing.
 #[test]
 fn a_failure_of_the_whole_history_is_shrunk_and_found_again() {

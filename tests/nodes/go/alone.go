@@ -8,7 +8,7 @@ const lastOffset = 40
 // kafkaAlone is right on one node. A poll gives one message of each key.
 func kafkaAlone(n *Node, hideTail bool) {
 	var mu sync.Mutex
-	logs := map[string][]int{}
+	logs, commits := map[string][]int{}, map[string]int{}
 
 	Handle(n, "send", func(_ string, req struct {
 		Key string
@@ -30,9 +30,30 @@ func kafkaAlone(n *Node, hideTail bool) {
 		}
 		return Body{"msgs": msgs}, nil
 	})
-	Handle(n, "commit_offsets", func(string, struct{}) (Body, error) {
+	Handle(n, "commit_offsets", func(_ string, req struct{ Offsets map[string]int }) (Body, error) {
+		mu.Lock()
+		defer mu.Unlock()
+		for key, offset := range req.Offsets {
+			commits[key] = max(commits[key], offset)
+		}
 		return Body{}, nil
 	})
+	Handle(n, "list_committed_offsets", func(_ string, req struct{ Keys []string }) (Body, error) {
+		mu.Lock()
+		defer mu.Unlock()
+		offsets := Body{}
+		for _, key := range req.Keys {
+			if offset, isKnown := commits[key]; isKnown {
+				offsets[key] = offset
+			}
+		}
+		return Body{"offsets": offsets}, nil
+	})
+}
+
+// kafkaForgetful lists no committed offset.
+func kafkaForgetful(n *Node, _ bool) {
+	kafkaAlone(n, false)
 	Handle(n, "list_committed_offsets", func(string, struct{}) (Body, error) {
 		return Body{"offsets": Body{}}, nil
 	})

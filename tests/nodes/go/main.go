@@ -22,6 +22,7 @@ var nodes = map[string]func(n *Node, wrong bool){
 	"lin-kv":          linKV,
 	"kafka":           kafka,
 	"kafka-alone":     kafkaAlone,
+	"kafka-forgetful": kafkaForgetful,
 	"txn-list-append": txnListAppend,
 	"txn-alone":       txnListAppendAlone,
 	"txn-rw-register": txnRWRegister,
