@@ -1,6 +1,6 @@
 //! The graph of calls: its cycles, its fan-out, and the parts that it does not connect.
 
-use super::model::{Access, Blueprint, Call, Gap, Kind, Mode, Part};
+use super::model::{Access, Blueprint, Call, Gap, Kind, Mode, Part, WHOLE};
 use super::problem::Problem;
 use super::settings::FAN_OUT_MAX;
 
@@ -50,37 +50,59 @@ fn fan_out(
 pub struct Uses {
     pub read: u64,
     pub written: u64,
-    /// Those with a write that may be late or fail, while its request succeeds.
+    /// Those with a write that may be late, fail or go elsewhere, while its request succeeds.
     pub loosely_written: u64,
+}
+
+impl Uses {
+    fn add(&mut self, other: Uses) {
+        self.read |= other.read;
+        self.written |= other.written;
+        self.loosely_written |= other.loosely_written;
+    }
 }
 
 impl Blueprint {
     /// Follows each kind of request to the databases.
     pub fn uses(&self) -> Uses {
-        let mut uses = Uses::default();
+        let mut all = Uses::default();
         for (request, kind) in self.requests.iter().enumerate().filter(|(_, it)| it.share > 0) {
-            let (mut reached, mut done) = (vec![(0, kind.access, true)], 0);
-            while let Some(&(index, access, is_needed)) = reached.get(done) {
-                let part = &self.parts[index];
-                let database = u64::from(part.kind == Kind::Database) << index;
-                match access {
-                    Access::Read => uses.read |= database,
-                    Access::Write => {
-                        uses.written |= database;
-                        uses.loosely_written |= if is_needed { 0 } else { database };
-                    }
-                }
-                for call in part.calls.iter().filter(|it| it.is_for(request) && it.chance > 0) {
-                    let is_needed = is_needed && call.is_needed() && part.kind != Kind::Queue;
-                    let next = (call.callee, call.access.unwrap_or(access), is_needed);
-                    if !reached.contains(&next) {
-                        reached.push(next);
-                    }
-                }
-                done += 1;
-            }
+            all.add(self.uses_from(
+                (0, kind.access),
+                request,
+                &mut vec![[None; 2]; self.parts.len()],
+            ));
         }
-        uses
+        all
+    }
+
+    /// `known` has the results so far, for each part and access.
+    fn uses_from(
+        &self,
+        (index, access): (usize, Access),
+        request: usize,
+        known: &mut [[Option<Uses>; 2]],
+    ) -> Uses {
+        if let Some(uses) = known[index][access as usize] {
+            return uses;
+        }
+        let (part, mut uses) = (&self.parts[index], Uses::default());
+        let database = u64::from(part.kind == Kind::Database) << index;
+        match access {
+            Access::Read => uses.read = database,
+            Access::Write => uses.written = database,
+        }
+        // A balancer makes only one of its calls.
+        let mut sure = if part.kind == Kind::Balancer { u64::MAX } else { uses.written };
+        for call in part.calls.iter().filter(|it| it.is_for(request) && it.chance > 0) {
+            let next = self.uses_from((call.callee, call.access.unwrap_or(access)), request, known);
+            let is_sure = call.is_needed() && call.chance == WHOLE && part.kind != Kind::Queue;
+            let written = if is_sure { next.written & !next.loosely_written } else { 0 };
+            sure = if part.kind == Kind::Balancer { sure & written } else { sure | written };
+            uses.add(next);
+        }
+        *known[index][access as usize]
+            .insert(Uses { loosely_written: uses.written & !sure, ..uses })
     }
 
     /// The connection that a part lacks, if it lacks one.

@@ -131,6 +131,7 @@ fn a_goal_of_a_design_passes_only_if_its_requests_test_it() {
         ("A for=write", HOLDS, "passed"),
         ("A for=write mode=async", UNDECIDED, "can succeed before its write"),
         ("A for=write optional=on", UNDECIDED, "can succeed before its write"),
+        ("A for=write chance=50%", UNDECIDED, "can succeed before its write"),
         ("A for=write; call App > B for=write mode=async", HOLDS, "passed"),
         ("B for=write", UNDECIDED, "no database is both read and written"),
     ] {
@@ -144,13 +145,38 @@ fn a_goal_of_a_design_passes_only_if_its_requests_test_it() {
             "no request writes",
         ),
         ("expect at end load.errors < 1%".to_string(), "no request of a `load` has arrived"),
+        ("expect never load.p99 > 1s".to_string(), "no request of a `load` has arrived"),
+        (
+            format!("{load}; at 0.2s load off; expect at 1.5s load.recent.errors < 1%"),
+            "no request has ended in that second",
+        ),
     ] {
         expect("check -", &design(&lines), UNDECIDED, words);
     }
+    expect("explore - --depth 2", &design(&format!("call App > A; {goal}")), UNDECIDED, "`load`");
+
+    let balanced = |second: &str| {
+        let parts = "design; balancer Lb; service X; service Y; database A; database B";
+        let calls = "call Users > Lb; call Lb > X; call Lb > Y; call X > A";
+        scenario(&format!("{parts}; {calls}; call Y > {second}; {load}; {goal}; until 2s"), "")
+    };
+    expect("check -", &balanced("A"), HOLDS, "passed");
+    expect("check -", &balanced("B"), UNDECIDED, "every database that is read");
 }
 
 #[test]
 fn a_later_limit_that_outlasts_the_timeouts_gets_a_warning() {
     let lines = "raft nodes=3 clients=1; at 1s bandwidth 500B/s; at 2s c1 put x 1";
     expect("check -", &scenario(lines, ""), HOLDS, "should be longer than");
+}
+
+#[test]
+fn quorums_that_need_not_overlap_do_not_confirm_agreement() {
+    for protocol in ["paxos", "multi_paxos"] {
+        for (phase1, code, words) in [(1, UNDECIDED, "need not overlap"), (2, HOLDS, "passed")] {
+            let settings = format!("nodes=3 phase1_quorum={phase1} phase2_quorum=2");
+            let lines = format!("{protocol} {settings}; expect always agreement");
+            expect("check -", &scenario(&lines, ""), code, words);
+        }
+    }
 }

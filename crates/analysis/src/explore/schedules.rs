@@ -206,7 +206,7 @@ impl Schedules {
             || losses > bounds.losses
             || script.duplicates > bounds.duplicates;
         for (gap, is_open) in [
-            (Gap::Load, script.has_load),
+            (Gap::Load, script.has_load || self.entry.is_composed() && !self.goals.is_empty()),
             (Gap::Faults, exceeds_bounds),
             (Gap::Order, fifo && script.reorders),
         ] {

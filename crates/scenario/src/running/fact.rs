@@ -204,6 +204,15 @@ impl<'a> Scene<'a> {
         }
     }
 
+    /// Returns true for a share of the last second's requests, if none of them has ended.
+    pub(crate) fn is_share_of_nothing(&self, fact: &Fact) -> bool {
+        let Fact::Load(fact @ LoadFact { recent: true, is_share: true, .. }) = fact else {
+            return false;
+        };
+        let share = |metric| self.measure(&LoadFact { metric, ..*fact }, self.session.now());
+        [Metric::Answered, Metric::Errors].map(share) == [Some(0); 2]
+    }
+
     fn judge_load(&self, fact: &LoadFact, now: Time) -> Judged {
         let LoadFact { metric, op, value, is_share, .. } = *fact;
         let found = self.measure(fact, now);

@@ -186,6 +186,8 @@ enum State {
     Open(Option<String>),
     Held(Position),
     Failed(Position, String),
+    /// It is a share of the requests of a second that had none.
+    Empty,
 }
 
 impl Runner {
@@ -332,6 +334,9 @@ impl Runner {
                 }
             }
             match when {
+                When::At(at) if at < next && scene.is_share_of_nothing(fact) => {
+                    *state = State::Empty
+                }
                 When::At(at) if at < next => {
                     *state = match scene.judge(fact) {
                         Ok(()) => State::Held(passed(at)),
@@ -369,8 +374,13 @@ impl Runner {
         let unfinished = || Conclusion::Undecided("the run did not get that far".to_string());
         let arrivals = || run.truth()?.meter()?.total(Metric::Arrived).filter(|it| *it > 0);
         let conclusion = match (what, &pending.state) {
-            (Expectation::Fact(_, Fact::Load(it)), _) if it.is_share && arrivals().is_none() => {
+            (Expectation::Fact(_, Fact::Load(it)), _)
+                if it.metric != Metric::Arrived && arrivals().is_none() =>
+            {
                 Conclusion::Undecided("no request of a `load` has arrived".to_string())
+            }
+            (_, State::Empty) => {
+                Conclusion::Undecided("no request has ended in that second".to_string())
             }
             (_, State::Held(position)) => {
                 since = *position;

@@ -106,7 +106,7 @@ mod story;
 mod tests;
 mod view;
 
-use info::{Flaw, Note, Param};
+use info::{Flaw, Note, Param, Property};
 use ledger::{Proposal, Slot};
 use start::Start;
 pub use state::State;
@@ -433,6 +433,15 @@ impl Protocol for MultiPaxos {
 
     fn story(params: &Params, rng: &mut Rng) -> Vec<String> {
         story::gap(params, rng)
+    }
+
+    fn waive(&self, verdicts: &mut Verdicts) {
+        let Some(doubt) = self.quorums.doubt() else { return };
+        for property in
+            [Property::Agreement, Property::ChosenStaysChosen, Property::StateMachineSafety]
+        {
+            verdicts.doubts(property).raise(doubt.clone());
+        }
     }
 
     fn warnings(params: &Params, round_trip: Time) -> Vec<String> {

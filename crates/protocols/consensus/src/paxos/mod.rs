@@ -92,7 +92,7 @@ mod tests;
 mod view;
 
 use ballot::Ballot;
-use info::{Flaw, Note, Param};
+use info::{Flaw, Note, Param, Property};
 use roles::Roles;
 use state::Given;
 use state::Proposal;
@@ -353,6 +353,13 @@ impl Protocol for Paxos {
 
     fn story(params: &Params, rng: &mut Rng) -> Vec<String> {
         fuzzing::story(params, rng)
+    }
+
+    fn waive(&self, verdicts: &mut Verdicts) {
+        let Some(doubt) = self.quorums.doubt() else { return };
+        for property in [Property::Agreement, Property::ChosenForEver] {
+            verdicts.doubts(property).raise(doubt.clone());
+        }
     }
 
     fn warnings(params: &Params, round_trip: Time) -> Vec<String> {

@@ -48,7 +48,7 @@ pub fn not_guaranteed(
             Details::Database(_)
                 if plan.uses.read & plan.uses.loosely_written & 1 << index != 0 =>
             {
-                Some("a request can succeed before its write does")
+                Some("a request can succeed before its write has reached every database that is read")
             }
             _ => None,
         }),
