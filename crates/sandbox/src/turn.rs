@@ -98,7 +98,7 @@ pub enum Evidence {
     Declared,
     /// It has returned a boolean or asserted something, given at least one node.
     Decided,
-    /// It has returned 0, NaN or an empty text.
+    /// It has returned 0, NaN, null or an empty text.
     Vague,
     /// An invariant has read a field that is missing: of a node, or within its values.
     Missed { is_within: bool },

@@ -124,7 +124,11 @@ impl<W: Workload> Monitor<W> {
         let call = Call { client: who, server: whom, op, called_at, now, settled };
         let request = || format!("{who}'s {}", W::print_op(op));
         // The code never sees an operation that the workload lacks.
-        let duty = || W::request(op).and(situation.duty(matches!(phase, Phase::Refused(_))));
+        let duty_if = |was_heard| W::request(op).and(situation.duty(was_heard));
+        let error =
+            self.errors.get(&client).filter(|it| Some(it.0) == number).map(|it| it.1.clone());
+        let was_heard = error.is_some() || matches!(phase, Phase::Refused(_) | Phase::Answered(_));
+        let duty = || duty_if(was_heard);
         let unanswered =
             |what: String| Some((Property::Available, format!("{whom} {what}, {}", duty()?)));
 
@@ -135,6 +139,18 @@ impl<W: Workload> Monitor<W> {
             let doubts = verdicts.doubts(Property::Available);
             if doubts.remaining().next().is_some() && duty().is_some() {
                 doubts.dispel(NO_DUTY);
+            }
+            let is_in_doubt = || {
+                let is_open = truth.is_open(client, server) && truth.is_open(server, client);
+                matches!(phase, Phase::TimedOut)
+                    && is_open
+                    && duty().is_none()
+                    && duty_if(true).is_some()
+            };
+            if was_heard {
+                doubts.dispel(Doubt::Mute(whom.as_str().into()));
+            } else if is_in_doubt() {
+                doubts.raise(Doubt::Mute(whom.as_str().into()));
             }
         }
         let checker = self.checker.get_or_insert_with(|| W::checker(params));
@@ -147,8 +163,8 @@ impl<W: Workload> Monitor<W> {
             }
             Phase::Abandoned => return,
             Phase::TimedOut => {
-                let what = match self.errors.get(&client).filter(|it| Some(it.0) == number) {
-                    Some((_, error)) => format!("answers {} only with {error}", request()),
+                let what = match &error {
+                    Some(error) => format!("answers {} only with {error}", request()),
                     None => format!("does not answer {} in time", request()),
                 };
                 (Ok(()), unanswered(what))

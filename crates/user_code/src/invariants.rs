@@ -18,7 +18,7 @@ use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_sandbox::{
     Boot, Clocks, Effect, Evidence, Fault, News, Observation, Process, Program, Turn,
 };
-use interleave_sim::doubt::{Doubt, Doubts};
+use interleave_sim::doubt::{Doubt, Doubts, Invariant};
 use interleave_sim::verdict::Verdicts;
 
 /// The most invariants that the code may name in a run.
@@ -103,10 +103,17 @@ impl Invariants {
             false => Doubt::Unshown(name),
         };
         for (evidence, name) in std::mem::take(&mut self.evidence) {
+            let invariant =
+                |name| Invariant { is_given: self.known.iter().all(|[own, _]| *own != name), name };
             match evidence {
-                Evidence::Declared => doubts.raise(Doubt::Silent(name)),
-                Evidence::Decided => doubts.dispel(Doubt::Silent(name)),
-                Evidence::Vague => doubts.raise(Doubt::Vague(name)),
+                Evidence::Declared => doubts.raise(Doubt::Silent(invariant(name))),
+                Evidence::Decided => {
+                    // It speaks for all invariants of that name.
+                    for is_given in [false, true] {
+                        doubts.dispel(Doubt::Silent(Invariant { is_given, name: name.clone() }));
+                    }
+                }
+                Evidence::Vague => doubts.raise(Doubt::Vague(invariant(name))),
                 Evidence::Shown { is_within } => doubts.dispel(unshown(is_within, name)),
                 // A name that no invariant spells out is data, such as the id in `votes[id]`.
                 Evidence::Missed { .. } if !self.spells(at, &name) => {}

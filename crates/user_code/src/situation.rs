@@ -31,12 +31,12 @@ impl Situation<'_> {
     }
 
     /// Says why the server has to answer, if it has. A bad link to the client excuses silence, but not
-    /// a refusal that has come through.
-    pub fn duty(self, has_refused: bool) -> Option<&'static str> {
+    /// an answer that has come through.
+    pub fn duty(self, has_answered: bool) -> Option<&'static str> {
         let Terms { available, settle, ready_at, .. } = self.terms;
         let is_ready = self.called_at >= ready_at;
         let has_settled = self.was_quiet_for(settle) && is_ready;
-        let was_heard = has_refused && self.is_strict;
+        let was_heard = has_answered && self.is_strict;
         match available {
             Available::None => None,
             _ if !was_heard && !self.can_talk(self.client, self.server) => None,

@@ -75,10 +75,11 @@ fn tasks_refute_what_needs_a_long_partition_or_a_wrong_clock() {
 
 /// Stored tasks have no timed faults.
 #[test]
-fn a_slip_fails_only_a_task_with_timed_faults() {
+fn a_result_with_a_slip_keeps_its_mark_only_without_timed_faults() {
     let (stored, timed) = (example(), edited(example(), "none, crashes", "none, crashes, timed"));
     let solution = task(stored).solution.unwrap();
     let slips = format!("setTimeout(() => {{}}, NaN); console.assert(false);\n{solution}");
-    assert_eq!(finish(task(stored).refute(&slips)), Ok(None));
-    assert!(finish(task(&timed).refute(&slips)).unwrap().unwrap().why.contains("NaN"));
+    assert!(finish(task(stored).refute(&slips)).unwrap().unwrap().why.contains("NaN"));
+    assert_eq!(finish(task(stored).refute_result(&slips)), Ok(None));
+    assert!(finish(task(&timed).refute_result(&slips)).unwrap().unwrap().why.contains("NaN"));
 }

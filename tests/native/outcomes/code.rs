@@ -131,9 +131,13 @@ fn an_invariant_that_checks_nothing_is_undecided() {
         ("!(nodes.filter((it) => it.id).lenght > 1)", UNDECIDED, "reads `.lenght`"),
         ("!(new Map([[1, 2]]).length > 1)", UNDECIDED, "reads `.length`"),
         ("nodes.every((it) => !(it.id.size > 1))", UNDECIDED, "reads `.size`"),
+        ("nodes.every((it) => (it.id.name ?? it.id) !== 2)", HOLDS, "passed"),
         ("nodes.state !== 2", UNDECIDED, "reads `.state`"),
         ("structuredClone(nodes).every((it) => it.rol !== 2)", UNDECIDED, "reads `rol`"),
         ("nodes.length < 2 || nodes[0].seen.size", UNDECIDED, "has returned 0"),
+        ("nodes.length < 2 || null", UNDECIDED, "null"),
+        ("console.assert('no leader', nodes.length > 9)", UNDECIDED, "a condition"),
+        ("!(nodes.filter((it) => it.id) > 1)", FAILS, "`.length`"),
         ("console.assert(nodes.filter((it) => !it.id))", UNDECIDED, "a condition"),
         ("console.assert(!nodes[0] || nodes.find((it) => it.id))", HOLDS, "passed"),
         ("nodes.every(({ term }) => term !== 2)", UNDECIDED, "reads `term`"),
@@ -230,6 +234,10 @@ fn a_task_needs_the_fields_of_its_invariants_and_its_author_hears_of_a_silent_on
     assert_eq!(finish(task(&sound).refute_result(&slip)), Ok(None));
     assert!(finish(task(&sound).refute_result("")).unwrap().is_some());
 
+    let own = format!("node.show({{ count: 1 }}); node.invariant('own', () => {{}}); {ECHO}");
+    assert!(finish(task(&sound).refute(&own)).unwrap().expect("no solution").is_undecided);
+    assert_eq!(finish(task(&sound).refute_result(&own)), Ok(None));
+
     let silent = lesson("{ if (nodes.some((it) => it.count === 2)) return false; }");
     expect("check -", &silent, UNDECIDED, "has not returned true or false");
     let task = task(&silent);
@@ -241,6 +249,13 @@ fn a_lossy_link_excuses_no_refusal_that_arrives() {
     let lines = "own_echo nodes=1 available=total; network loss=0.01%; at 3s c1 echo a";
     let refuses = "node.on('echo', () => { throw { code: 11 }; });";
     expect("check -", &scenario(lines, refuses), FAILS, "n1 refuses");
+    expect("check -", &scenario(lines, &refuses.replace("11", "13")), FAILS, "only with");
+
+    let lines = "own_echo nodes=2 clients=2 available=total; network loss=0.01%; at 3s c1 echo a; at 3s c2 echo b";
+    let ignores =
+        format!("if (node.nodeId() === 'n1') {{ {ECHO} }} else node.on('echo', () => {{}});");
+    expect("check -", &scenario(lines, &ignores), UNDECIDED, "n2 has answered no request");
+    expect("check -", &scenario(lines, ECHO), HOLDS, "passed");
 }
 
 #[test]

@@ -103,16 +103,14 @@ impl CodeTask {
     /// An earlier release may have accepted it, so it also passes on that release's terms: with slips if
     /// the task has no timed faults, and with doubts if the task is of an early edition.
     pub async fn refute_result(&self, code: &str) -> Result<Option<Refutation>, String> {
-        let (refutation, mut former) = (self.refute(code).await?, self.clone());
+        let mut former = self.clone();
+        former.plan.rigour =
+            if self.is_of_lenient_edition { Rigour::Lenient } else { Rigour::Result };
+        let refutation = former.refute(code).await?;
         former.plan.is_lenient = !self.plan.is_timed();
-        if self.is_of_lenient_edition {
-            former.plan.rigour = Rigour::Lenient;
-        }
-        let is_excused = match &refutation {
-            Some(_) if former.plan.is_lenient => former.is_solved_by(code, &Cell::default()).await,
-            Some(it) => it.is_undecided && self.is_of_lenient_edition,
-            None => false,
-        };
+        let is_excused = refutation.is_some()
+            && former.plan.is_lenient
+            && former.is_solved_by(code, &Cell::default()).await;
         Ok(refutation.filter(|_| !is_excused))
     }
 

@@ -21,11 +21,12 @@ class Fields {
   /**
    * Returns a prototype whose objects are like those of another one, but report the fields that they lack.
    * @param {object} usual
+   * @param {Set<string>} [excused] Fields that they may lack.
    */
-  watching(usual) {
+  watching(usual, excused) {
     return new Proxy(Object.create(usual), {
       get: (_, key, object) => {
-        if (typeof key === 'string' && !(key in usual) && !/^[\d-]/.test(key)) this.miss(key);
+        if (typeof key === 'string' && !(key in usual) && !excused?.has(key) && !/^[\d-]/.test(key)) this.miss(key);
         return Reflect.get(usual, key, object);
       },
     });
@@ -55,9 +56,30 @@ export const prototypes = {
   object: within.watching(Object.prototype),
 };
 
+/** @type {Set<string>} Fields with a fallback: `entry.term ?? entry` is meant for texts too. */
+const withFallback = new Set();
+
+/** @param {Function} invariant */
+export function noteFallbacks(invariant) {
+  for (const match of String(invariant).matchAll(/\.(\w+)\s*\?\?/g)) withFallback.add(match[1]);
+}
+
 /** Watches all lists and texts of the observer, so also those that an invariant derives from the values. */
 export function watchBuiltIns() {
-  for (const kind of [Array, Set, Map, String]) Object.setPrototypeOf(kind.prototype, prototypes.object);
+  const watcher = within.watching(Object.prototype, withFallback);
+  for (const kind of [Array, Set, Map, String]) Object.setPrototypeOf(kind.prototype, watcher);
+  Object.defineProperty(Array.prototype, Symbol.toPrimitive, { value: primitiveOfList });
+}
+
+/**
+ * A list of objects is NaN as a number, so every comparison with it would be false.
+ * @this {unknown[]}
+ * @param {string} hint
+ */
+function primitiveOfList(hint) {
+  const text = this.toString();
+  if (hint === 'number' && text.includes('[object ')) throw new TypeError('a list is no number; use its `.length`');
+  return text;
 }
 
 /** @param {object} value */

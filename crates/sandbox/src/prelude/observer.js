@@ -2,7 +2,7 @@
 
 import { apply, build } from './changes.js';
 import { describe, placeOf, stop } from './errors.js';
-import { noteFields, prototypes } from './evidence.js';
+import { noteFallbacks, noteFields, prototypes } from './evidence.js';
 import { emit } from './host.js';
 import { inspect, words } from './inspect.js';
 import { titleOf } from './invariants.js';
@@ -21,6 +21,7 @@ let hasAsserted = false;
 /** @type {typeof import('./invariants.js').invariant} */
 export function keep(name, check) {
   const title = titleOf(name, check);
+  noteFallbacks(check);
   invariants.push({ name: title, check, memory: {}, hasDecided: false });
   emit('evidence', 'declared', title);
 }
@@ -66,7 +67,7 @@ function checkAll() {
       const result = check(nodes, memory);
       if (!invariant.hasDecided && hasNodes && (hasAsserted || result === true)) noteDecision(invariant);
       if (result === false) emit('assert', name, '');
-      if (result === 0 || result === '' || Number.isNaN(result)) noteVagueness(invariant);
+      if (result === 0 || result === null || result === '' || Number.isNaN(result)) noteVagueness(invariant);
       if (result && result !== true) stop(`“${name}” must return true, false or nothing, but returns ${inspect(result, 80, 1)}`);
     } catch (error) {
       const hint = error instanceof ReferenceError ? '; an invariant sees only its arguments, so show that value' : '';
@@ -91,7 +92,7 @@ function noteVagueness(invariant) {
 /** @type {(holds: unknown, ...values: unknown[]) => void} */
 export function assert(holds, ...values) {
   checkCondition(holds);
-  // Even an empty list counts as true.
-  hasAsserted ||= !Array.isArray(holds);
+  // Even an empty list counts as true, and so does a message that stands before its condition.
+  hasAsserted ||= !Array.isArray(holds) && !(typeof holds === 'string' && typeof values[0] === 'boolean');
   if (!holds) emit('assert', current, words(values));
 }

@@ -43,7 +43,7 @@ export function sleep(...delay) {
 export function checkDelay(caller, ms) {
   if (typeof ms === 'number' && ms > -Infinity) return;
   if (!settings.isStrict || (typeof ms === 'string' && ms !== '' && +ms > -Infinity)) return;
-  const hint = ms !== ms ? '; is a value undefined, or does a call such as Math.random() lack its brackets?' : '';
+  const hint = ms !== ms ? '; a value may be undefined, or a call such as Math.random() may lack its brackets' : '';
   stop(`${caller} needs a number of milliseconds, but got ${inspect(ms, 80, 1)}${hint}`);
 }
 

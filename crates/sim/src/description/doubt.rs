@@ -11,19 +11,30 @@ pub enum Doubt {
     Lasting(&'static str),
     /// The evidence is missing so far, as when no request has been answered.
     Unproven(&'static str),
+    /// This node has answered none of its requests, and the network may have lost them.
+    Mute(Rc<str>),
     /// An invariant reads this field of a node, which no node has shown.
     Unshown(Rc<str>),
     /// The same for a field of an object within a shown value.
     UnshownWithin(Rc<str>),
-    /// The invariant with this name has neither returned a boolean nor asserted anything.
-    Silent(Rc<str>),
-    /// The invariant with this name has returned something that may or may not mean `false`.
-    Vague(Rc<str>),
+    /// This invariant has neither returned a boolean nor asserted anything.
+    Silent(Invariant),
+    /// This invariant has returned something that may or may not mean `false`.
+    Vague(Invariant),
     /// There was no occasion to test the property. Many scenarios give none, so this matters only to
     /// one that expects the property, and to a test that makes its own requests.
     Untested(&'static str),
     /// The same, but it matters only to a scenario that expects the property.
     Unmeasured(&'static str),
+}
+
+/// An invariant of the user's code.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Invariant {
+    /// True if the scenario gives it. Otherwise the nodes' code declares it.
+    pub is_given: bool,
+    /// Its name.
+    pub name: Rc<str>,
 }
 
 /// The doubts about a property, in one run or in several. Evidence dispels a doubt for good, whether
@@ -85,14 +96,17 @@ impl fmt::Display for Doubt {
             Doubt::UnshownWithin(field) => {
                 write!(f, "an invariant reads `.{field}`, which no shown value has had")
             }
-            Doubt::Silent(name) => write!(
+            Doubt::Mute(node) => {
+                write!(f, "{node} has answered no request, and the network may have lost them")
+            }
+            Doubt::Silent(Invariant { name, .. }) => write!(
                 f,
                 "the invariant “{name}” has not returned true or false, and has not given \
                  `console.assert` a condition"
             ),
-            Doubt::Vague(name) => write!(
+            Doubt::Vague(Invariant { name, .. }) => write!(
                 f,
-                "the invariant “{name}” has returned 0, NaN or an empty string instead of true or \
+                "the invariant “{name}” has returned 0, NaN, null or an empty string instead of true or \
                  false"
             ),
         }

@@ -65,8 +65,10 @@ pub enum Rigour {
     /// All of them.
     #[default]
     Full,
-    /// All but an invariant that never decides, which only the author of a task can mend.
+    /// All but a given invariant that never decides, which only the author of a task can mend.
     Task,
+    /// All but any invariant that never decides, as a result that was handed in may have one.
+    Result,
     /// None: the task was published when a test without a violation always passed.
     Lenient,
 }
@@ -74,10 +76,11 @@ pub enum Rigour {
 impl Rigour {
     fn minds(self, doubt: &Doubt) -> bool {
         match (self, doubt) {
+            (Rigour::Task, Doubt::Silent(it) | Doubt::Vague(it)) => !it.is_given,
             (Rigour::Lenient, _)
-            | (Rigour::Task, Doubt::Silent(_) | Doubt::Vague(_))
+            | (Rigour::Result, Doubt::Silent(_) | Doubt::Vague(_))
             | (_, Doubt::Unmeasured(_)) => false,
-            (Rigour::Full | Rigour::Task, _) => true,
+            (Rigour::Full | Rigour::Task | Rigour::Result, _) => true,
         }
     }
 }
