@@ -17,13 +17,18 @@ pub struct Answer {
 /// Answers each question of a scenario at the present moment of its run.
 pub fn all(scenario: &FullScenario, session: &dyn Session) -> Vec<Answer> {
     let (known, cast) = ((scenario.entry.questions)(), session.cast());
+    let blame = scenario.entry.kind.given.blame(&scenario.setup);
     let answer = |words: &Vec<String>| {
         let asked = Vec::from_iter(words.iter().map(String::as_str));
         let question = title(known.iter().find(|it| it.id == asked[0])?, &asked[1..]);
-        let text = match fact::answer(session, &asked) {
+        let mut text = match fact::answer(session, &asked) {
             Ok(solution) => cast.retell(&solution.explanation),
             Err(why) => format!("There is no answer: {}.", cast.retell(&why)),
         };
+        // That question has it as its answer.
+        if let Some(blame) = blame.as_ref().filter(|_| asked[0] != "possible") {
+            text += &format!(" But {}.", cast.retell(blame));
+        }
         Some(Answer { words: words.clone(), question: cast.retell(&question), text })
     };
     scenario.asked.iter().flatten().filter_map(answer).collect()

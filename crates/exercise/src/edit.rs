@@ -64,7 +64,9 @@ impl Edit {
         let unreachable = |it: &FullScenario| (it.entry.kind.given.unreachable)(&it.setup);
         if let (None, Some(why)) = (unreachable(old), unreachable(&new)) {
             let why = new.start(Watch::RAW)?.cast().retell(&why);
-            return Err(format!("This state is impossible: {why}."));
+            let has_flaw = new.setup.params.flaws.contains(&true);
+            let premise = if has_flaw { " while all rules hold" } else { "" };
+            return Err(format!("This state is impossible{premise}: {why}."));
         }
         Ok(new)
     }

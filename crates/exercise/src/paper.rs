@@ -10,6 +10,7 @@ use crate::sought::Sought;
 use interleave_draw::still::Still;
 use interleave_draw::{Anchor, Area, Colour, Drawing, Element, Point, Shape, stage, text};
 use interleave_scenario::FullScenario;
+use interleave_sim::explain;
 use interleave_sim::session::Session;
 
 const STAGE: (f64, f64) = (720.0, 420.0);
@@ -45,6 +46,11 @@ impl Paper {
                 append(drawing, &premises, false);
                 drawing.height += MARGIN;
             }
+        }
+        let flaws = scenario.setup.params.active_flaws(scenario.entry.info);
+        if let Some([off, _]) = explain::rules_off(&flaws) {
+            append(&mut plain, &off, false);
+            plain.height += MARGIN;
         }
         let answers =
             outcome(scenario).into_iter().chain(answers::all(scenario, session)).collect();

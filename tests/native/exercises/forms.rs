@@ -279,3 +279,25 @@ fn a_question_about_a_schedule_keeps_its_start_and_hides_its_results() {
     let parts = ["x=71", "write y 3", "commit 1", "→ 71", ">71<", "✓", "no order"];
     assert_eq!(parts.map(|it| file.contains(it)), [true, true, true, false, false, false, false]);
 }
+
+#[test]
+fn a_question_and_its_answer_name_the_rule_that_is_off() {
+    let raft = Exercise::of(
+        "interleave 1\nraft nodes=3 clients=0\nflaw vote_without_log_check\nclock off\n\
+         given n1 log 1\ngiven n2 log 1 1\ngiven n3 log 1 1\nask could_win",
+    );
+    let paper = Paper::of(&raft.0, &*raft.run());
+    assert!(svg::write(&paper.question(&[]), Theme::Light).contains("A rule is off"));
+    let answer = interleave_exercise::answers::all(&raft.0, &*raft.run()).remove(0).text;
+    assert!(answer.starts_with("n1, n2 or n3") && answer.contains("do not compare"), "{answer}");
+}
+
+#[test]
+fn an_answer_blames_a_given_state_that_cannot_be_reached() {
+    let raft = Exercise::of(
+        "interleave 1\nraft nodes=3 clients=0\nclock off\ngiven n1 log 1 1\n\
+         given n1 commit_index 2\nask safe",
+    );
+    let answer = interleave_exercise::answers::all(&raft.0, &*raft.run()).remove(0).text;
+    assert!(answer.contains("cannot reach the given state"), "{answer}");
+}

@@ -112,7 +112,8 @@ pub(super) fn remark(paxos: &Paxos, servers: &Servers<'_, Paxos>) -> Option<Rema
     }
     let detail = match servers.states.iter().any(|state| state.learned.is_some()) {
         true => format!("a {quorum} accepted it in ballot {ballot}"),
-        false => "no server knows it yet".to_string(),
+        false if paxos.remembers => "no server knows it yet".to_string(),
+        false => "no server knows it now".to_string(),
     };
     Some(Remark::new(format!("{value} is chosen"), detail, Tone::Settled))
 }

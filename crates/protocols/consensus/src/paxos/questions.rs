@@ -96,7 +96,8 @@ fn must_propose(
         }
     }
 
-    let (needed, names) = (paxos.quorums.phase1, named(&nodes(promises), now.servers.names));
+    let (needed, names) =
+        (paxos.quorum(paxos.quorums.phase1), named(&nodes(promises), now.servers.names));
     let (value, text) = match highest {
         _ if promises.count_ones() < needed => {
             ("none", format!("None yet. A proposer needs promises from {needed} acceptors."))

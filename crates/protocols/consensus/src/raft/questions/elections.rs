@@ -21,9 +21,13 @@ pub(super) fn could_win(
             })
     };
     let (now, later) = (winners(running(cluster)), winners(u64::MAX));
+    let voters = match is_blind(raft) {
+        true => ", and with this flaw they do not compare logs",
+        false => " whose logs are not more up to date than its own",
+    };
     let mut text = format!(
         "{} could win a new term, if its messages arrive. A winner needs a {} of running \
-         servers whose logs are not more up to date than its own.",
+         servers{voters}.",
         list(cluster, now, " or "),
         raft.quorum_word()
     );
@@ -42,9 +46,13 @@ pub(super) fn voters(
     let candidate = &cluster.servers.states[node.index()];
     let votes = votes(raft, cluster, candidate) & (running(cluster) | bit(node));
     let (term, index) = candidate.last_entry();
+    let rule = match is_blind(raft) {
+        true => "With this flaw, voters do not compare logs.",
+        false => "Voters compare the term first, then the index.",
+    };
     let text = format!(
         "{} would vote for {} in a new term, which is {}enough. Its log ends at index {index} with \
-         term {term}. Voters compare the term first, then the index. Crashed servers do not vote.",
+         term {term}. {rule} Crashed servers do not vote.",
         list(cluster, votes, " and "),
         cluster.servers.names.name(node),
         if raft.is_quorum(candidate, votes) { "" } else { "not " },
@@ -57,11 +65,15 @@ fn votes(raft: &Raft, cluster: &Cluster<'_>, candidate: &State) -> u64 {
     if !raft.may_campaign(candidate) {
         return 0;
     }
-    // A poll compares the logs even with the flaw.
-    let is_blind = raft.flaws.vote_without_log_check && !raft.pre_vote;
-    let willing =
-        those(cluster.servers.states, |it| is_blind || it.last_entry() <= candidate.last_entry());
+    let willing = those(cluster.servers.states, |it| {
+        is_blind(raft) || it.last_entry() <= candidate.last_entry()
+    });
     willing & raft.configuration(candidate).all_voters()
+}
+
+/// A poll compares the logs even with the flaw.
+fn is_blind(raft: &Raft) -> bool {
+    raft.flaws.vote_without_log_check && !raft.pre_vote
 }
 
 fn running(cluster: &Cluster<'_>) -> u64 {
