@@ -45,6 +45,17 @@ node.on('all', (req) => req.body.all.forEach(learn));`);
   await sees(app, '#stage', 'n4');
 });
 
+test('an undecided run or test does not look like a pass', async ({ open, app }) => {
+  await open({ hash: linkTo(ECHO) });
+  await run(app, `${codeOf(ECHO)}
+node.show({ role: 'leader' });
+node.invariant('no leader', (nodes) => nodes.every((it) => it.rol !== 'leader'));`);
+  await verdict(app, /stage is undecided, because an invariant reads rol/);
+  await button(app, 'Try to break it').click();
+  await verdict(app, 'The test is undecided');
+  assert.equal(await app().locator('.code-stages .survived').count(), 0);
+});
+
 journey('errors stand at their lines, and the console leads to its events', async ({ open, app }) => {
   await open({ hash: linkTo(ECHO) });
   await write(app, 'let a;\nlet b = = 1;\nlet c;');

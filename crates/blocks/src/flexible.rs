@@ -6,6 +6,7 @@
 
 use super::quorum::{SERVERS_MAX, majority};
 use interleave_sim::action::Action;
+use interleave_sim::doubt::Doubt;
 use interleave_sim::info::{Info, ParamInfo, ParamValue, Params};
 use interleave_sim::rng::Rng;
 
@@ -65,6 +66,11 @@ impl Quorums {
     /// The word for the acceptors that choose a value.
     pub fn word(self) -> &'static str {
         if self.are_majorities() { "majority" } else { "quorum" }
+    }
+
+    /// Why a run without a violation does not show that only one value can be chosen, if it does not.
+    pub fn doubt(self) -> Option<Doubt> {
+        (!self.intersect()).then_some(Doubt::Unmeasured("the quorums need not overlap"))
     }
 
     /// The warning for quorums that do not intersect.

@@ -60,6 +60,10 @@ pub fn verdict(bench: &Rc<Workbench>, transcript: &Transcript) -> Option<Html> {
                 true => &titles(&bench.store)[bench.staged().lane],
                 false => "The run on the stage",
             };
+            if let Some(doubt) = transcript.doubt() {
+                let words = format!("{run} is undecided, because {doubt}.");
+                return Some(html! { <p class="code-note">{with_code(&words)}</p> });
+            }
             html! {
                 <p class="code-note">
                     {run}{" violates no property. "}

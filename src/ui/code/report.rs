@@ -40,7 +40,14 @@ fn runs_done(Trial { job, progress, .. }: &Trial) -> u64 {
 fn state(trial: &Trial, place: usize) -> (&'static str, String) {
     let (runs, all) = (trial.progress.runs, trial.job.plan.runs);
     match place.cmp(&trial.progress.survived) {
-        Ordering::Less => ("survived", format!(": {}", counted(all.into(), "run"))),
+        Ordering::Less => {
+            let is_undecided =
+                matches!(&trial.status, Status::Ended(Ok(it)) if it.undecided.is_some());
+            (
+                if is_undecided { "open" } else { "survived" },
+                format!(": {}", counted(all.into(), "run")),
+            )
+        }
         Ordering::Equal => match (trial.progress.has_failed, trial.is_running()) {
             (true, true) => {
                 let words = trial.so_far.as_ref().map_or("", |it| &it.words);

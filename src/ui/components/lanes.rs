@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::sim::explain::rules_off;
 use crate::sim::tally::ROWS;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
@@ -51,6 +52,9 @@ pub fn LaneHead(props: &LaneHeadProps) -> Html {
                 <span class="count bad" title="Violated properties">
                     {broken}<span class="sr">{" violated"}</span>
                 </span>
+            }
+            if let Some([full, brief]) = rules_off(&scene.flaws) {
+                <span class="lane-rules" title={full}>{brief}</span>
             }
             <dl class="figures">
                 for (name, doc, cost) in costs {

@@ -73,6 +73,9 @@ const RAFT: &[Kind] = &[
     ("Five servers elect a leader, which copies each write into all logs.", |f, _| {
         is_sound(f) && f.best_reach() >= 3
     }),
+    ("{} asks to {}. This waits for an earlier request.", |f, w| {
+        f.in_flight(w[0]).is_some() && f.calls(w[0]).any(|call| call.attempts == 0)
+    }),
     ("{} has not heard from a leader for too long, so it asks for votes in term {}.", |f, w| {
         has(f, w[0], "candidate", w[1])
     }),

@@ -106,6 +106,12 @@ impl Transcript {
         self.violation.as_ref()?.explanation.as_ref()
     }
 
+    /// Why the run so far is undecided, if it is, in words that follow "because".
+    pub fn doubt(&self) -> Option<String> {
+        let verdicts = self.run.full_verdicts();
+        verdicts.iter().find_map(|it| it.doubts.serious().next()).map(ToString::to_string)
+    }
+
     /// Returns true if the run so far has a fault.
     pub fn has_faults(&self) -> bool {
         self.run.truth().is_some_and(|truth| truth.quiet_since().is_some())
