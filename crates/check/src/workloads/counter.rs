@@ -1,5 +1,7 @@
 //! Counters: a read is the sum of some additions, among them all that have settled.
 
+use std::rc::Rc;
+
 use super::shared_map::SharedMap;
 use super::subset_sum::is_sum;
 use super::{Anomaly, Call, Checker};
@@ -17,9 +19,20 @@ pub struct CounterChecker {
     log: SharedMap<(Time, i64), (i64, Totals)>,
     /// How many additions of each delta have no answer.
     open: SharedMap<i64, usize>,
+    /// The reads that were answered while an addition was open, by their time and number.
+    reads: SharedMap<(Time, u64), Read>,
+    read_count: u64,
     /// The greatest common divisor of all deltas, and the greatest distance of a delta from 0.
     unit: i64,
     largest: i64,
+}
+
+#[derive(Clone, Default)]
+struct Read {
+    client: Rc<str>,
+    value: i64,
+    /// The additions that had begun by its answer, and were not refused since.
+    sent: Totals,
 }
 
 /// Some additions other than 0.
@@ -54,18 +67,34 @@ impl Checker for CounterChecker {
     }
 
     fn refuse(&mut self, call: &Call<'_, GrowOp>) -> Result<(), Anomaly> {
-        if let GrowOp::Add(delta) = *call.op
-            && delta != 0
-        {
-            self.sent.add(delta, -1);
-            self.open[delta] -= 1;
+        let GrowOp::Add(delta @ (..=-1 | 1..)) = *call.op else { return Ok(()) };
+        self.sent.add(delta, -1);
+        self.open[delta] -= 1;
+        for key in Vec::from_iter(self.reads.iter_from((call.called_at + 1, 0)).map(|it| it.0)) {
+            let Read { client: reader, value, sent } = &mut self.reads[key];
+            sent.add(delta, -1);
+            if !(sent.negative..=sent.positive).contains(value) {
+                let Call { client, server, .. } = call;
+                return Err(Anomaly::Wrong(format!(
+                    "{server} refuses {client}'s addition of {delta}, but nothing else explains that \
+                     {reader} reads {value}"
+                )));
+            }
         }
         Ok(())
     }
 
     fn answer(&mut self, call: &Call<'_, GrowOp>, out: &Option<i64>) -> Result<(), Anomaly> {
         match (*call.op, *out) {
-            (GrowOp::Read, Some(value)) => self.read(call, value),
+            (GrowOp::Read, Some(value)) => {
+                self.read(call, value)?;
+                if self.sent.count > self.acknowledged.count {
+                    self.read_count += 1;
+                    let read = Read { client: call.client.into(), value, sent: self.sent };
+                    self.reads.insert((call.now, self.read_count), read);
+                }
+                Ok(())
+            }
             (GrowOp::Add(0), None) => Ok(()),
             (GrowOp::Add(delta), None) => {
                 self.log.insert((call.now, self.acknowledged.count), (delta, self.acknowledged));

@@ -20,16 +20,9 @@ pub struct KeyValueChecker {
     last: BTreeMap<String, usize>,
     /// Orders beginnings and answers, of which several may share a microsecond.
     position: u64,
-    judges_refusals: bool,
 }
 
 impl KeyValueChecker {
-    /// Also searches after the refusal of an update, which may have been all that explained an answer.
-    /// Otherwise that shows only with the key's next answer.
-    pub fn judging_refusals() -> KeyValueChecker {
-        KeyValueChecker { judges_refusals: true, ..KeyValueChecker::default() }
-    }
-
     /// Searches for an order of the calls on a key. `finding` words a conflict, which ends the judging.
     fn search(
         &mut self,
@@ -65,7 +58,8 @@ impl Checker for KeyValueChecker {
         if let Some(register) = &mut self.keys[key(call)] {
             register.close(self.last[call.client], Outcome::Refused);
         }
-        if !self.judges_refusals || matches!(call.op, KeyValueOp::Get(_)) {
+        // An update may have been all that explained an answer.
+        if matches!(call.op, KeyValueOp::Get(_)) {
             return Ok(());
         }
         let Call { client, server, op, .. } = *call;

@@ -103,6 +103,10 @@ fn counter() {
         c1 add 2 -> ok; c2 add 3; settle; c3 read -> 2; c3 read -> 5 => right
         c1 add 2 -> ok; c2 add 3; settle; c3 read -> 3 => c3 reads 3 at n3, which the additions cannot add up to
         c1 add 2 -> ok; c2 read -> 4 => c2 reads 4 at n2, but clients have added only 2
+        c1 add 2; c2 read -> 2; c1 -> refused => n1 refuses c1's addition of 2, but nothing else explains that c2 reads 2
+        c1 add -2; c2 read -> -2; c3 add -2 -> ok; c1 -> refused => n1 refuses c1's addition of -2, but nothing else explains that c2 reads -2
+        c1 add 2; c3 add 2; c2 read -> 2; c1 -> refused => right
+        c1 add 2; c3 add 2; c2 read -> 2; c1 -> refused; c3 -> refused => n3 refuses c3's addition of 2, but nothing else explains that c2 reads 2
         c1 add 2 -> refused; c2 read -> 2 => c2 reads 2 at n2, but clients have added only 0
         c1 add 2 -> ok; c2 add 3 -> ok; settle; c2 read -> 3 => lost: c2 reads 3 at n2, long after a total of 5 was acknowledged
         c1 read -> -1 => c1 reads -1 at n1, which the additions cannot add up to
@@ -349,7 +353,7 @@ fn a_refusal_can_take_away_what_explained_a_read() {
     let table = "
         c1 put x 1; c2 get x -> 1; c1 -> refused => n1 refuses c1's put x 1, but nothing else explains that c2 reads x = 1
         c3 put x 1 -> ok; c1 put x 1; c2 get x -> 1; c1 -> refused => right";
-    check::<KeyValue>(KeyValueChecker::judging_refusals(), out, table);
+    check::<KeyValue>(KeyValueChecker::default(), out, table);
 }
 
 /// As `set-full-element-results` of Jepsen's `checker.clj`.

@@ -59,11 +59,8 @@ impl Workload for KeyValue {
     const EXCUSES: &'static [i64] = &[MISSING_KEY, FAILED_PRECONDITION];
     type Checker = KeyValueChecker;
 
-    fn checker(params: &Params) -> KeyValueChecker {
-        match Param::LIKE_MAELSTROM.get(params) {
-            true => KeyValueChecker::judging_refusals(),
-            false => KeyValueChecker::default(),
-        }
+    fn checker(_: &Params) -> KeyValueChecker {
+        KeyValueChecker::default()
     }
 
     fn request(op: &KeyValueOp) -> Option<Json> {
