@@ -132,6 +132,7 @@ fn an_invariant_that_checks_nothing_is_undecided() {
         ("!(new Map([[1, 2]]).length > 1)", UNDECIDED, "reads `.length`"),
         ("nodes.every((it) => !(it.id.size > 1))", UNDECIDED, "reads `.size`"),
         ("nodes.every((it) => (it.id.name ?? it.id) !== 2)", HOLDS, "passed"),
+        ("nodes.every((it) => !('rol' in it))", UNDECIDED, "reads `rol`"),
         ("nodes.state !== 2", UNDECIDED, "reads `.state`"),
         ("structuredClone(nodes).every((it) => it.rol !== 2)", UNDECIDED, "reads `rol`"),
         ("nodes.length < 2 || nodes[0].seen.size", UNDECIDED, "has returned 0"),

@@ -24,9 +24,16 @@ class Fields {
    * @param {Set<string>} [excused] Fields that they may lack.
    */
   watching(usual, excused) {
+    /** @type {(target: object, key: string | symbol) => boolean} */
+    const has = (_, key) => {
+      if (key in usual) return true;
+      if (typeof key === 'string' && !excused?.has(key) && !/^[\d-]/.test(key)) this.miss(key);
+      return false;
+    };
     return new Proxy(Object.create(usual), {
-      get: (_, key, object) => {
-        if (typeof key === 'string' && !(key in usual) && !excused?.has(key) && !/^[\d-]/.test(key)) this.miss(key);
+      has,
+      get: (target, key, object) => {
+        has(target, key);
         return Reflect.get(usual, key, object);
       },
     });
