@@ -52,7 +52,8 @@ node.show({ role: 'leader' });
 node.invariant('no leader', (nodes) => nodes.every((it) => it.rol !== 'leader'));`);
   await verdict(app, /stage is undecided, because an invariant reads rol/);
   await button(app, 'Try to break it').click();
-  await verdict(app, 'The test is undecided');
+  // All 300 runs come first.
+  await app().locator('#code-verdict', { hasText: 'The test is undecided' }).waitFor({ timeout: 240_000 });
   assert.equal(await app().locator('.code-stages .survived').count(), 0);
 });
 
