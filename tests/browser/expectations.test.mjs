@@ -114,7 +114,7 @@ test('a property that is not promised says why, and so does its expectation', as
   await tab(app, 'Properties');
   await property.getByText('Because with acks=1, only the leader').waitFor();
   assert.equal(await property.getAttribute('data-state'), 'not promised');
-  await app().locator('[data-expectation]').getByText('It checks nothing').waitFor();
+  await app().locator('[data-expectation]').getByText('this run has no violation, but it is not promised').waitFor();
   assert.deepEqual(await axe(), []);
 
   await tab(app, 'Script');
