@@ -70,14 +70,13 @@ fn in_three_forms(program: &Program, first_seed: u64, only_today: bool) -> [Opti
     let text = task.scenario(&program.code);
     let mut plan = task.plan;
     plan.first_seed = first_seed;
-    let today = refute(&text, &plan);
+    let plain = programs::without_invariants(&text);
+    // The invariants demand the state of Raft, which Paxos does not have.
+    let today = refute(if program.name.contains("/paxos/") { &plain } else { &text }, &plan);
     if only_today {
         return [None, None, Some(today)];
     }
 
-    let lines = text.lines().filter(|line| !line.starts_with("invariant |"));
-    let plain = String::from_iter(lines.flat_map(|line| [line, "\n"]));
-    // Only Raft shows anything that the invariants look at.
     let timed = if program.name.contains("/raft/") { refute(&plain, &plan) } else { today };
     plan.stages.retain(|stage| ![Stage::Clocks, Stage::Timed, Stage::Five].contains(stage));
     [refute(&plain, &plan), timed, today].map(Some)

@@ -28,6 +28,12 @@ impl Program {
     }
 }
 
+/// A scenario in which only the clients judge the code.
+pub fn without_invariants(text: &str) -> String {
+    let lines = text.lines().filter(|line| !line.starts_with("invariant |"));
+    String::from_iter(lines.flat_map(|line| [line, "\n"]))
+}
+
 /// All programs, each right one before its mistakes.
 pub fn all() -> Vec<Program> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/code/wrong");

@@ -1,8 +1,10 @@
 //! Wrong programs of other authors meet our tasks. The benchmark `wrong_programs` tries all of them.
 
+use std::cell::Cell;
 use std::fs;
 
 use interleave::check::turns::finish;
+use interleave::fuzz::user_code;
 use interleave::lesson::code::{CodeTask, code_in};
 use interleave::lesson::library;
 use interleave::scenario::{Document, parse_full, run};
@@ -33,10 +35,14 @@ fn each_wrong_program_has_a_run_that_proves_it_and_spares_the_right_one() {
 #[test]
 fn the_last_raft_task_refutes_figure_8_by_its_invariant_and_by_the_clients_alone() {
     let program = programs::all().into_iter().find(|it| it.name == "first/raft/figure-8").unwrap();
-    let why = |code: &str| finish(program.task().refute(code)).unwrap().expect("a failure").why;
-    assert!(why(&program.code).contains("committed entries never change"));
-    let secretive = why(&edited(&program.code, "node.show(", "void ("));
-    assert!(secretive.contains(" at n"), "{secretive}");
+    let task = program.task();
+    let why = finish(task.refute(&program.code)).unwrap().expect("a failure").why;
+    assert!(why.contains("committed entries never change"));
+
+    let plain = parse_full(&programs::without_invariants(&task.scenario(&program.code))).unwrap();
+    let outcome = finish(user_code::run(&plain, &task.plan, &Cell::default())).unwrap();
+    let sentence = outcome.failure.expect("a failure").sentence;
+    assert!(sentence.contains(" at n"), "{sentence}");
 }
 
 #[test]
