@@ -133,6 +133,9 @@ fn an_invariant_that_checks_nothing_is_undecided() {
         ("nodes.every((it) => !(it.id.size > 1))", UNDECIDED, "reads `.size`"),
         ("nodes.every((it) => (it.id.name ?? it.id) !== 2)", HOLDS, "passed"),
         ("nodes.every((it) => !('rol' in it))", UNDECIDED, "reads `rol`"),
+        ("nodes.every((it) => !Object.hasOwn(it, 'rol'))", UNDECIDED, "reads `rol`"),
+        ("nodes.every((it) => !it.hasOwnProperty('rol'))", UNDECIDED, "reads `rol`"),
+        ("nodes.every((it) => it.hasOwnProperty('id'))", HOLDS, "passed"),
         ("nodes.state !== 2", UNDECIDED, "reads `.state`"),
         ("structuredClone(nodes).every((it) => it.rol !== 2)", UNDECIDED, "reads `rol`"),
         ("nodes.length < 2 || nodes[0].seen.size", UNDECIDED, "has returned 0"),
@@ -271,5 +274,17 @@ fn an_expected_property_of_code_needs_a_request_that_tests_it() {
         ("expect always right_answers", UNDECIDED, "no client has made a request"),
     ] {
         expect("check -", &scenario(&format!("own_echo; {lines}"), ECHO), code, words);
+    }
+}
+
+#[test]
+fn an_action_without_an_effect_excuses_no_lost_update() {
+    let alone = "const all = []; \
+        node.on('add', (req) => { all.push(req.body.element); node.reply(req, { type: 'add_ok' }); }); \
+        node.on('read', (req) => node.reply(req, { type: 'read_ok', value: all }));";
+    for idle in ["heal", "restart n1"] {
+        let lines =
+            format!("own_set nodes=2 clients=2; at 0.1s c1 add 1; at 4s {idle}; at 5s c2 read");
+        expect("check -", &scenario(&lines, alone), FAILS, "nothing_lost");
     }
 }

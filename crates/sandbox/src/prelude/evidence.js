@@ -75,6 +75,15 @@ export function noteFallbacks(invariant) {
 export function watchBuiltIns() {
   const watcher = within.watching(Object.prototype, withFallback);
   for (const kind of [Array, Set, Map, String]) Object.setPrototypeOf(kind.prototype, watcher);
+  const { hasOwn } = Object;
+  Object.hasOwn = (object, key) => {
+    // This question reaches the watcher if the field is missing.
+    Reflect.has(Object(object), key);
+    return hasOwn(object, key);
+  };
+  Object.prototype.hasOwnProperty = function (key) {
+    return Object.hasOwn(this, key);
+  };
   Object.defineProperty(Array.prototype, Symbol.toPrimitive, { value: primitiveOfList });
 }
 
