@@ -282,7 +282,7 @@ fn an_action_without_an_effect_excuses_no_lost_update() {
     let alone = "const all = []; \
         node.on('add', (req) => { all.push(req.body.element); node.reply(req, { type: 'add_ok' }); }); \
         node.on('read', (req) => node.reply(req, { type: 'read_ok', value: all }));";
-    for idle in ["heal", "restart n1"] {
+    for idle in ["heal", "release n1 > n2", "restart n1"] {
         let lines =
             format!("own_set nodes=2 clients=2; at 0.1s c1 add 1; at 4s {idle}; at 5s c2 read");
         expect("check -", &scenario(&lines, alone), FAILS, "nothing_lost");

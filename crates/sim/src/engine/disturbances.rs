@@ -1,14 +1,15 @@
 //! Records which nodes an action disturbs, and until when. The user's code owes no answer meanwhile.
 
 use super::cluster::Cluster;
-use super::intervene::{find_message, resolve};
+use super::intervene::{find_message, resolve, restores_nothing};
 use crate::description::action::{Action, Rule, RuleEffect, Target};
 use crate::machine::core::Disturbances;
 use interleave_model::types::NodeId;
 
 /// Records an action before it is performed.
 pub fn record(cluster: &mut Cluster, action: &Action) {
-    if matches!(action, Action::Request { .. } | Action::Load(_)) || !cluster.engine.runs_code() {
+    let is_work = matches!(action, Action::Request { .. } | Action::Load(_));
+    if is_work || !cluster.engine.runs_code() || restores_nothing(cluster, action) {
         return;
     }
     let (nodes, core) = (disturbed(cluster, action), &mut cluster.world.core);

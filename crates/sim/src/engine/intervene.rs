@@ -586,6 +586,16 @@ fn is_blocked(cluster: &Cluster, (from, to): (NodeId, NodeId)) -> bool {
     link.cut || link.held
 }
 
+/// Returns true for an action that would restore links, none of which is cut or held.
+pub fn restores_nothing(cluster: &Cluster, action: &Action) -> bool {
+    let (names, is_open) = (cluster.world.core.names, |link| !is_blocked(cluster, link));
+    match action {
+        Action::Heal => names.all().all(|from| names.all().all(|to| is_open((from, to)))),
+        Action::Release(a, b, way) => links(cluster, a, b, *way).into_iter().flatten().all(is_open),
+        _ => false,
+    }
+}
+
 fn release(cluster: &mut Cluster, a: &Target, b: &Target, way: Direction) -> ActionResult {
     let links = links(cluster, a, b, way)?;
     if !links.iter().any(|link| is_blocked(cluster, *link)) {
@@ -600,7 +610,7 @@ fn release(cluster: &mut Cluster, a: &Target, b: &Target, way: Direction) -> Act
 
 fn heal(cluster: &mut Cluster) {
     let names = cluster.world.core.names;
-    if !names.all().any(|from| names.all().any(|to| is_blocked(cluster, (from, to)))) {
+    if restores_nothing(cluster, &Action::Heal) {
         cluster.world.record_idle_action("no link is cut or held", &[]);
     }
     for from in names.all() {
