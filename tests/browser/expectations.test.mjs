@@ -114,6 +114,9 @@ test('a property that is not promised says why, and so does its expectation', as
   await tab(app, 'Properties');
   await property.getByText('Because with acks=1, only the leader').waitFor();
   assert.equal(await property.getAttribute('data-state'), 'not promised');
+  await more(app);
+  await app().locator('#speed').selectOption('10');
+  await app().getByRole('button', { name: 'Play', exact: true }).click();
   await app().locator('[data-expectation]').getByText('this run has no violation, but it is not promised').waitFor();
   assert.deepEqual(await axe(), []);
 

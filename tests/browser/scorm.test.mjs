@@ -251,7 +251,7 @@ test('the student is told while the platform does not save', async (lecturer) =>
 test('a window stops saving when the attempt is opened in another one', async (lecturer) => {
   const [files, student] = [await packageOf(lecturer), await lecturer.fresh()];
   const first = await launch(student, files);
-  const kept = await first.reports('incomplete', '0');
+  const kept = await first.reports('incomplete', '');
   const second = await launch({ ...student, page: await student.context.newPage() }, files, { kept });
   await predict(second.frame, RIGHT);
   await second.reports('incomplete', '50');
@@ -259,7 +259,7 @@ test('a window stops saving when the attempt is opened in another one', async (l
   await student.page.bringToFront();
   await predict(first.frame, WRONG);
   await first.notice.getByText('open in another window').waitFor();
-  assert.equal((await first.reports('incomplete', '0')).suspend_data, kept.suspend_data);
+  assert.equal((await first.reports('incomplete', '')).suspend_data, kept.suspend_data);
 });
 
 test('a course is one attempt with one score, and a second device resumes in its second lesson', { simple: true }, async (lecturer) => {
