@@ -1,16 +1,26 @@
 //! Records which nodes an action disturbs, and until when. The user's code owes no answer meanwhile.
 
 use super::cluster::Cluster;
-use super::intervene::{find_message, resolve, restores_nothing};
+use super::intervene::{find_message, is_blocked, resolve, restores_nothing};
 use crate::description::action::{Action, Rule, RuleEffect, Target};
 use crate::machine::core::Disturbances;
 use interleave_model::types::NodeId;
 
-/// Records an action before it is performed.
-pub fn record(cluster: &mut Cluster, action: &Action) {
+/// The disturbances before an action.
+pub struct Recorded(Option<Box<Disturbances>>);
+
+impl Recorded {
+    /// Forgets the action, which has turned out to have no effect.
+    pub fn undo(self, cluster: &mut Cluster) {
+        cluster.world.core.disturbances = self.0;
+    }
+}
+
+/// Records an action before it is performed, because a call that it ends is judged at once.
+pub fn record(cluster: &mut Cluster, action: &Action) -> Option<Recorded> {
     let is_work = matches!(action, Action::Request { .. } | Action::Load(_));
     if is_work || !cluster.engine.runs_code() || restores_nothing(cluster, action) {
-        return;
+        return None;
     }
     let (nodes, core) = (disturbed(cluster, action), &mut cluster.world.core);
     let changing_until = match action {
@@ -23,6 +33,7 @@ pub fn record(cluster: &mut Cluster, action: &Action) {
         Action::Pause { length: Some(length), .. } => core.now.saturating_add(*length),
         _ => changing_until,
     };
+    let before = Recorded(core.disturbances.clone());
     let all = core.disturbances.get_or_insert_with(|| {
         Box::new(Disturbances { until, changing_until, nodes: vec![None; core.nodes.len()].into() })
     });
@@ -33,6 +44,7 @@ pub fn record(cluster: &mut Cluster, action: &Action) {
             *own = Some(until).max(*own);
         }
     }
+    Some(before)
 }
 
 /// The nodes that an action is about. Of the ends of a link or a message, only a client counts.
@@ -62,10 +74,7 @@ fn disturbed(cluster: &Cluster, action: &Action) -> Vec<NodeId> {
         | Action::Rule(Rule { from: a, to: b, .. }) => [nodes(a), nodes(b)].concat(),
         Action::Network(_) | Action::Bandwidth(None, _) => names.clients().collect(),
         Action::Heal => {
-            let is_blocked = |from, to| {
-                let link = core.network.link(from, to);
-                link.cut || link.held
-            };
+            let is_blocked = |from, to| is_blocked(cluster, (from, to));
             let is_healed = |it: &NodeId| {
                 names.servers().any(|server| is_blocked(*it, server) || is_blocked(server, *it))
             };

@@ -581,7 +581,7 @@ fn partition(cluster: &mut Cluster, sides: &[Vec<Target>]) -> ActionResult {
     Ok(())
 }
 
-fn is_blocked(cluster: &Cluster, (from, to): (NodeId, NodeId)) -> bool {
+pub fn is_blocked(cluster: &Cluster, (from, to): (NodeId, NodeId)) -> bool {
     let link = cluster.world.core.network.link(from, to);
     link.cut || link.held
 }

@@ -262,8 +262,7 @@ impl Run {
         live.world.digest.word(3 << 32 | live.world.script_done as u64);
         let action = &self.setup.script[live.world.script_done].action;
         live.world.script_done += 1;
-        let undisturbed = live.world.core.disturbances.clone();
-        disturbances::record(live, action);
+        let recorded = disturbances::record(live, action);
         // Only a record shows whether a server has refused a command, and why.
         let is_watched =
             live.world.idle_actions.is_some() && matches!(action, Action::Command { .. });
@@ -274,7 +273,7 @@ impl Run {
         };
         if let Some(why) = &no_effect {
             live.world.record_idle_action(why, &[]);
-            live.world.core.disturbances = undisturbed;
+            recorded.into_iter().for_each(|it| it.undo(live));
         }
         live.world.digest.word(u64::from(no_effect.is_some()));
         if record.on {
