@@ -106,22 +106,25 @@ fn the_settings_of_a_history_do_not_apply_to_the_next_file() {
 }
 
 #[test]
-fn the_captions_of_a_story_do_not_apply_to_other_settings() {
-    let mut lab = open(library::find("raft-first-election").expect("a story").text);
-    lab.apply(Command::Form(FormCommand::Open(Subject::Run)));
-    let fields = &lab.shell().form.as_ref().expect("a form").fields;
-    let place = fields.iter().position(|it| &*it.label == "quorum_too_small").expect("a flaw");
-    lab.apply(Command::Form(FormCommand::Fill(place, "on".into())));
-    for effect in lab.apply(Command::Form(FormCommand::Submit)) {
-        if let Effect::Send(command) = effect {
-            lab.apply(command);
+fn the_captions_of_a_story_stay_only_while_its_run_is_the_same() {
+    for (label, value, line, has_captions) in [
+        ("quorum_too_small", "on", "flaw quorum_too_small", false),
+        ("protocol", "raft", "beside raft", true),
+    ] {
+        let mut lab = open(library::find("raft-first-election").expect("a story").text);
+        lab.apply(Command::Form(FormCommand::Open(Subject::Run)));
+        let fields = &lab.shell().form.as_ref().expect("a form").fields;
+        let place = fields.iter().position(|it| &*it.label == label).expect(label);
+        lab.apply(Command::Form(FormCommand::Fill(place, value.into())));
+        for effect in lab.apply(Command::Form(FormCommand::Submit)) {
+            if let Effect::Send(command) = effect {
+                lab.apply(command);
+            }
         }
+        let text = lab.read().text();
+        assert!(text.contains(line), "{text}");
+        assert_eq!(!lab.scene().captions.all.is_empty(), has_captions, "{text}");
     }
-    assert!(
-        lab.scene().has_flaw("quorum_too_small") && lab.scene().captions.all.is_empty(),
-        "{}",
-        lab.read().text()
-    );
 }
 
 #[test]

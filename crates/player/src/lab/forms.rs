@@ -23,7 +23,7 @@ use interleave_scenario::regions::without_captions;
 use interleave_scenario::units::{
     DELAY_FORM, SHARE_FORM, TIME_FORM, show_delay, show_share, show_signed,
 };
-use interleave_scenario::{Document, LANES, parse_full};
+use interleave_scenario::{Document, FullScenario, LANES, parse_full};
 use interleave_sim::action::Direction;
 use interleave_sim::command::example;
 use interleave_sim::info::ParamKind;
@@ -218,6 +218,12 @@ fn read_line(lab: &Lab, form: &mut FormState) -> Option<Command> {
     None
 }
 
+/// Returns true if the author's captions still fit: the first run is the same, and the text expects
+/// nothing special of a second one.
+fn keeps_story(old: &FullScenario, new: &FullScenario) -> bool {
+    old.setup == new.setup && old.lanes().all(|lane| lane.expects == old.expects)
+}
+
 #[inline(never)]
 fn read_head(lab: &mut Lab, form: &mut FormState) -> Option<Command> {
     let text = lab.player.text();
@@ -251,7 +257,9 @@ fn read_head(lab: &mut Lab, form: &mut FormState) -> Option<Command> {
         return None;
     }
     let errors = match parsed {
-        // The author's captions are about the old settings.
+        Ok(parsed) if parse_full(&text).is_ok_and(|old| keeps_story(&old, &parsed)) => {
+            return Some(Command::Rerun(new));
+        }
         Ok(new) => return Some(Command::Rerun(without_captions(&document, new.until).to_string())),
         Err(errors) => errors,
     };
