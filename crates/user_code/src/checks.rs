@@ -33,10 +33,11 @@ pub const COUNTED_CALLS: u64 = 100;
 const NO_ANSWER: Doubt = Doubt::Unproven("no request has succeeded");
 const NO_READ: Doubt = Doubt::Untested("no read has succeeded");
 const NO_UPDATE: Doubt = Doubt::Untested("no update has succeeded");
-const NEVER_SETTLED: Doubt =
-    Doubt::Untested("no read came after an update had had the time `settle` without faults");
+const NEVER_SETTLED: Doubt = Doubt::Untested(
+    "no read came after an update had had the time `settle` in an undisturbed cluster",
+);
 const ONLY_LATE: Doubt = Doubt::Unproven(
-    "a read misses an old update, which the lossy or slow network may only have delayed",
+    "a read misses an old update, which the network or a recent action may only have delayed",
 );
 const NO_REQUEST: Doubt = Doubt::Unmeasured("no client has made a request");
 const NO_DUTY: Doubt = Doubt::Unmeasured("no request has ended that its node had to answer");
@@ -225,7 +226,7 @@ impl<W: Workload> Monitor<W> {
         if self.first_update.is_some_and(|at| Some(at) <= call.settled) {
             doubts.dispel(NEVER_SETTLED);
             doubts.dispel(ONLY_LATE);
-        } else if let settled @ Some(_) = situation.settled_but_for_network()
+        } else if let settled @ Some(_) = situation.settled_at_best()
             && let Some(mut checker) = self.checker.clone()
             && checker.answer(&Call { settled, ..*call }, out).is_err()
         {

@@ -22,12 +22,11 @@ impl Situation<'_> {
         settled.filter(|_| self.was_quiet_for(self.terms.settle) && self.is_whole())
     }
 
-    /// What would count as settled if the network were sound. `None` unless only losses or delays of
-    /// the links keep updates from settling.
-    pub fn settled_but_for_network(self) -> Option<Time> {
+    /// What would count as settled without lossy links and recent actions. `None` while some servers
+    /// cannot reach each other at all.
+    pub fn settled_at_best(self) -> Option<Time> {
         let is_connected = self.all_pairs(|one, other| self.truth.is_open(one, other));
-        let is_lossy = self.was_quiet_for(self.terms.settle) && is_connected && !self.is_whole();
-        self.called_at.checked_sub(self.terms.settle).filter(|_| is_lossy)
+        self.called_at.checked_sub(self.terms.settle).filter(|_| is_connected)
     }
 
     /// Says why the server has to answer, if it has. A bad link to the client excuses silence, but not

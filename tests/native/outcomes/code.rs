@@ -278,13 +278,19 @@ fn an_expected_property_of_code_needs_a_request_that_tests_it() {
 }
 
 #[test]
-fn an_action_without_an_effect_excuses_no_lost_update() {
+fn a_late_action_lets_no_lost_update_pass() {
     let alone = "const all = []; \
         node.on('add', (req) => { all.push(req.body.element); node.reply(req, { type: 'add_ok' }); }); \
         node.on('read', (req) => node.reply(req, { type: 'read_ok', value: all }));";
-    for idle in ["heal", "release n1 > n2", "restart n1"] {
-        let lines =
-            format!("own_set nodes=2 clients=2; at 0.1s c1 add 1; at 4s {idle}; at 5s c2 read");
-        expect("check -", &scenario(&lines, alone), FAILS, "nothing_lost");
+    for (late, code, words) in [
+        ("at 4s heal", FAILS, "nothing_lost"),
+        ("at 4s release n1 > n2", FAILS, "nothing_lost"),
+        ("at 4s restart n1", FAILS, "nothing_lost"),
+        ("at 4s network loss=0%", UNDECIDED, "misses an old update"),
+        ("at 4s clock n1 offset=+20ms", UNDECIDED, "misses an old update"),
+        ("from 3s to 4s duplicate n1 > n2", UNDECIDED, "misses an old update"),
+    ] {
+        let lines = format!("own_set nodes=2 clients=2; at 0.1s c1 add 1; {late}; at 5s c2 read");
+        expect("check -", &scenario(&lines, alone), code, words);
     }
 }
