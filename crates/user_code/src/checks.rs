@@ -59,6 +59,8 @@ pub struct Monitor<W: Workload> {
     errors: BTreeMap<NodeId, (u64, String)>,
     /// When the first update was acknowledged.
     first_update: Option<Time>,
+    /// The nodes that have missed an old update, and have not been read without an excuse since.
+    stale: Vec<NodeId>,
     invariants: Invariants,
     is_like_maelstrom: bool,
 }
@@ -72,6 +74,7 @@ impl<W: Workload> Default for Monitor<W> {
             messages: None,
             errors: BTreeMap::new(),
             first_update: None,
+            stale: Vec::new(),
             invariants: Invariants::default(),
             is_like_maelstrom: false,
         }
@@ -222,15 +225,22 @@ impl<W: Workload> Monitor<W> {
             return;
         }
 
+        let Some(first_update) = self.first_update else { return };
         let doubts = verdicts.doubts(Property::NothingLost);
-        if self.first_update.is_some_and(|at| Some(at) <= call.settled) {
+        if call.settled >= Some(first_update) {
             doubts.dispel(NEVER_SETTLED);
-            doubts.dispel(ONLY_LATE);
-        } else if let settled @ Some(_) = situation.settled_at_best()
+            self.stale.retain(|it| *it != situation.server);
+            if self.stale.is_empty() {
+                doubts.dispel(ONLY_LATE);
+            }
+        } else if !self.stale.contains(&situation.server)
+            && let settled = situation.settled_at_best()
+            && settled >= Some(first_update)
             && let Some(mut checker) = self.checker.clone()
             && checker.answer(&Call { settled, ..*call }, out).is_err()
         {
-            doubts.raise(ONLY_LATE);
+            self.stale.push(situation.server);
+            doubts.reopen(ONLY_LATE);
         }
     }
 

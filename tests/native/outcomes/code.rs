@@ -293,4 +293,16 @@ fn a_late_action_lets_no_lost_update_pass() {
         let lines = format!("own_set nodes=2 clients=2; at 0.1s c1 add 1; {late}; at 5s c2 read");
         expect("check -", &scenario(&lines, alone), code, words);
     }
+
+    // A good read answers the doubt only if it comes later, and from the same node.
+    let slow = format!("{alone} setTimeout(() => node.nodeId() === 'n2' && all.push(1), 6000);");
+    let stale = "at 4s clock n1 offset=+20ms; at 5s c2 read";
+    for (reads, code, words) in [
+        (format!("at 3.5s c1 read; {stale}"), UNDECIDED, "misses an old update"),
+        (format!("{stale}; at 9s c1 read"), UNDECIDED, "misses an old update"),
+        (format!("{stale}; at 9s c2 read"), HOLDS, "passed"),
+    ] {
+        let lines = format!("own_set nodes=2 clients=2; at 0.1s c1 add 1; {reads}");
+        expect("check -", &scenario(&lines, &slow), code, words);
+    }
 }

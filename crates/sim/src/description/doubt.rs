@@ -37,8 +37,8 @@ pub struct Invariant {
     pub name: Rc<str>,
 }
 
-/// The doubts about a property, in one run or in several. Evidence dispels a doubt for good, whether
-/// it comes earlier, later or in another run.
+/// The doubts about a property, in one run or in several. Evidence dispels a doubt whether it comes
+/// earlier, later or in another run, unless the doubt is [reopened](Doubts::reopen).
 #[derive(Clone, Debug, Default)]
 pub struct Doubts {
     /// True for each doubt that is dispelled.
@@ -49,6 +49,11 @@ impl Doubts {
     /// Adds a doubt, unless it is dispelled.
     pub fn raise(&mut self, doubt: Doubt) {
         self.record(doubt, false);
+    }
+
+    /// Adds a doubt that the evidence so far does not answer.
+    pub fn reopen(&mut self, doubt: Doubt) {
+        Rc::make_mut(self.known.get_or_insert_default()).insert(doubt, false);
     }
 
     /// Records the evidence against a doubt.
