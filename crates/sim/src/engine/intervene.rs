@@ -229,7 +229,15 @@ pub fn perform(cluster: &mut Cluster, action: &Action, record: &mut Record) -> A
         Action::Hold(a, b, way) => {
             on_links(cluster, a, b, *way, |c, from, to| c.world.core.set_held(from, to, true))
         }
-        Action::Release(a, b, way) => release(cluster, a, b, *way),
+        Action::Release(a, b, way) => {
+            if restores_nothing(cluster, action) {
+                cluster.world.record_idle_action("the link is neither cut nor held", &[]);
+            }
+            on_links(cluster, a, b, *way, |c, from, to| {
+                c.world.core.set_cut(from, to, false);
+                c.world.core.set_held(from, to, false);
+            })
+        }
         Action::Heal => {
             heal(cluster);
             Ok(())
@@ -591,21 +599,11 @@ pub fn restores_nothing(cluster: &Cluster, action: &Action) -> bool {
     let (names, is_open) = (cluster.world.core.names, |link| !is_blocked(cluster, link));
     match action {
         Action::Heal => names.all().all(|from| names.all().all(|to| is_open((from, to)))),
-        Action::Release(a, b, way) => links(cluster, a, b, *way).into_iter().flatten().all(is_open),
+        Action::Release(a, b, way) => {
+            links(cluster, a, b, *way).is_ok_and(|links| links.into_iter().all(is_open))
+        }
         _ => false,
     }
-}
-
-fn release(cluster: &mut Cluster, a: &Target, b: &Target, way: Direction) -> ActionResult {
-    let links = links(cluster, a, b, way)?;
-    if !links.iter().any(|link| is_blocked(cluster, *link)) {
-        cluster.world.record_idle_action("the link is neither cut nor held", &[]);
-    }
-    for (from, to) in links {
-        cluster.world.core.set_cut(from, to, false);
-        cluster.world.core.set_held(from, to, false);
-    }
-    Ok(())
 }
 
 fn heal(cluster: &mut Cluster) {
