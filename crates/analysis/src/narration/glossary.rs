@@ -4,6 +4,7 @@
 //! definition when a reader points at one, taps it or reaches it with the Tab key.
 
 use std::ops::Range;
+use std::sync::OnceLock;
 
 use interleave_catalog::Family;
 
@@ -42,13 +43,13 @@ pub fn all() -> &'static [Term] {
 /// text. Only the first use of each term is reported.
 pub fn terms_in(text: &str, family: Family) -> Vec<(Range<usize>, &'static Term)> {
     let mut found: Vec<(Range<usize>, &'static Term)> = Vec::new();
-    let terms = Vec::from_iter(TERMS.iter().filter(|term| term.is_of(family)));
     let mut from = 0;
     for (at, letter) in text.char_indices() {
         if at < from || letter == ' ' || !is_boundary(text, at) {
             continue;
         }
-        let matches = terms.iter().filter_map(|&term| Some((length_at(text, at, term)?, term)));
+        let terms = starting_with(text.as_bytes()[at]).iter().filter(|term| term.is_of(family));
+        let matches = terms.filter_map(|&term| Some((length_at(text, at, term)?, term)));
         let Some((length, term)) = matches.max_by_key(|(length, _)| *length) else { continue };
         from = at + length;
         if found.iter().all(|(_, known)| *known != term) {
@@ -56,6 +57,15 @@ pub fn terms_in(text: &str, family: Family) -> Vec<(Range<usize>, &'static Term)
         }
     }
     found
+}
+
+/// Returns the terms with a form that starts with this byte, in either case.
+fn starting_with(initial: u8) -> &'static [&'static Term] {
+    static BY_INITIAL: [OnceLock<Vec<&Term>>; 256] = [const { OnceLock::new() }; 256];
+    BY_INITIAL[usize::from(initial)].get_or_init(|| {
+        let fits = |form: &&str| form.as_bytes()[0].eq_ignore_ascii_case(&initial);
+        TERMS.iter().filter(|term| fits(&term.name) || term.forms.iter().any(fits)).collect()
+    })
 }
 
 /// Splits a text at the terms that it uses, so that each can be shown with its definition.
