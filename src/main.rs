@@ -1,13 +1,7 @@
 //! Two faces of one program: on `wasm32` the page, elsewhere the command line.
 
-use std::alloc::System;
-
-use cap::Cap;
 use interleave::sim::memory;
 use interleave_sandbox::programs;
-
-#[global_allocator]
-static ALLOCATOR: Cap<System> = Cap::new(System, usize::MAX);
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
@@ -23,5 +17,5 @@ fn main() -> std::process::ExitCode {
 
 /// Leaves out the memories of WASI modules, which have limits of their own.
 fn bytes_in_use() -> usize {
-    ALLOCATOR.allocated().saturating_sub(programs::memory_bytes())
+    interleave_allocator::allocated().saturating_sub(programs::memory_bytes())
 }

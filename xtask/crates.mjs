@@ -3,7 +3,7 @@
 //   node xtask/crates.mjs           writes the picture
 //   node xtask/crates.mjs --check   fails if the picture is stale
 //
-// The picture omits build dependencies, and each arrow that a longer path implies.
+// The picture omits build dependencies, the allocator, and each arrow that a longer path implies.
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -74,7 +74,7 @@ function readGraph() {
   for (const { manifest_path, dependencies } of metadata.packages) {
     const name = box(manifest_path);
     const used = dependencies.flatMap(({ kind, path }) => (path && !kind ? [box(path)] : []));
-    graph.set(name, [...new Set([...(graph.get(name) ?? []), ...used])].sort());
+    graph.set(name, [...new Set([...(graph.get(name) ?? []), ...used])].filter((it) => it !== 'allocator').sort());
   }
   return graph;
 }
