@@ -10,6 +10,7 @@ const read = (path) => readFileSync(join(project, path), 'utf8');
 /** The lesson of the first released package: a prediction and an exercise. */
 const LESSON = JSON.parse(read('tests/releases/scorm/head.html').match(/json">(.*?)<\/script>/)[1]).markdown;
 const [RIGHT, WRONG] = ['They keep their leader', 'They start an election'];
+const FAST = { clock: { frameMs: 100 } };
 
 const button = (frame, name) => frame.getByRole('button', { name, exact: true });
 
@@ -34,7 +35,7 @@ async function download(page) {
 }
 
 /** Writes a lesson or a course in the editor, and returns the files of its package. */
-async function packageOf({ open, page }, text = LESSON, hash = '#/write') {
+async function packageOf({ open, page }, text, hash = '#/write') {
   await open({ hash });
   if (hash === '#/course') await button(page, 'Text').first().click();
   await page.locator('#lesson-markdown').fill(text);
@@ -42,6 +43,10 @@ async function packageOf({ open, page }, text = LESSON, hash = '#/write') {
   await page.locator('#lesson-link, #course-link').waitFor();
   return download(page);
 }
+
+let made;
+/** The package of `LESSON`. The first test that needs it makes it. */
+const lessonPackage = (lecturer) => (made ??= packageOf(lecturer, LESSON));
 
 /** Runs in the platform's page. `committed` is what its server would have. */
 function startPlatform(cmi, refused) {
@@ -60,7 +65,7 @@ function startPlatform(cmi, refused) {
 }
 
 /** Launches a package for a new attempt, or for the one that a platform has `kept`. */
-async function launch({ page, context, server }, files, { kept, core, refused = [] } = {}) {
+async function launch({ page, server }, files, { kept, core, refused = [] } = {}) {
   const entry = kept?.core.exit === 'suspend' ? 'resume' : 'ab-initio';
   const cmi = { ...kept, core: { ...kept?.core, student_id: 'alice', entry, exit: '', ...core } };
   const [, start] = String(files['imsmanifest.xml']).match(/scormtype="sco" href="(.+?)"/);
@@ -72,10 +77,9 @@ async function launch({ page, context, server }, files, { kept, core, refused = 
       <script>(${startPlatform})(${JSON.stringify(cmi)}, ${JSON.stringify(refused)})</script>
       <iframe title="Package" src="${start}" width="1200" height="680"></iframe>`,
   };
-  await context.route('**/package/*', (route) => {
-    const name = new URL(route.request().url()).pathname.split('/').at(-1);
-    return route.fulfill({ body: served[name], contentType: name.endsWith('.js') ? 'text/javascript' : 'text/html' });
-  });
+  for (const [name, body] of Object.entries(served)) {
+    server.added.set(`/package/${name}`, { body, type: name.endsWith('.js') ? 'text/javascript' : 'text/html' });
+  }
   await page.goto(`${server.root}package/platform.html`);
   const frame = page.frameLocator('iframe');
   await frame.locator('h1').filter({ visible: true }).first().waitFor();
@@ -119,8 +123,8 @@ async function solve(frame) {
   await frame.locator('.lesson.answered').waitFor();
 }
 
-test('a second device resumes, and each task is one interaction', async (lecturer) => {
-  const files = await packageOf(lecturer);
+test('a second device resumes, and each task is one interaction', FAST, async (lecturer) => {
+  const files = await lessonPackage(lecturer);
   const first = await launch(await lecturer.fresh(), files);
   await first.reports('incomplete', '');
   await predict(first.frame, RIGHT);
@@ -150,8 +154,8 @@ test('a second device resumes, and each task is one interaction', async (lecture
   assert.deepEqual(interactions(await third.reports('completed', '100')), interactions(end));
 });
 
-test('a new attempt in the same browser starts empty', { simple: true }, async (lecturer) => {
-  const [files, student] = [await packageOf(lecturer), await lecturer.fresh()];
+test('a new attempt in the same browser starts empty', { ...FAST, simple: true }, async (lecturer) => {
+  const [files, student] = [await lessonPackage(lecturer), await lecturer.fresh()];
   const first = await launch(student, files);
   await predict(first.frame, RIGHT);
   await first.frame.locator('#lesson-next').click();
@@ -168,8 +172,8 @@ test('a new attempt in the same browser starts empty', { simple: true }, async (
   }
 });
 
-test('neither deleting local results nor opening the package again raises the score', async (lecturer) => {
-  const [files, student] = [await packageOf(lecturer), await lecturer.fresh()];
+test('neither deleting local results nor opening the package again raises the score', FAST, async (lecturer) => {
+  const [files, student] = [await lessonPackage(lecturer), await lecturer.fresh()];
   const first = await launch(student, files);
   await predict(first.frame, WRONG);
   await first.frame.locator('#lesson-next').click();
@@ -189,8 +193,8 @@ test('neither deleting local results nor opening the package again raises the sc
   assert.deepEqual(interactions(await second.reports('completed', '0')).map((it) => it.at(-1)), ['wrong', 'wrong']);
 });
 
-test('the answers that a released package left in the browser move to their own attempt only', async (lecturer) => {
-  const [files, student] = [await packageOf(lecturer), await lecturer.fresh()];
+test('the answers that a released package left in the browser move to their own attempt only', FAST, async (lecturer) => {
+  const [files, student] = [await lessonPackage(lecturer), await lecturer.fresh()];
   await student.open();
   await student.page.evaluate((stored) => Object.assign(localStorage, stored), JSON.parse(read('tests/releases/scorm/storage.json')));
   await (await launch(student, files)).reports('incomplete', '');
@@ -206,9 +210,9 @@ test('the answers that a released package left in the browser move to their own 
   assert.deepEqual((await storedKeys(student)).filter((key) => key.includes('alice')), []);
 });
 
-test('a corrected package keeps the answers, and the student is told of those that are lost', async (lecturer) => {
+test('a corrected package keeps the answers, and the student is told of those that are lost', FAST, async (lecturer) => {
   const student = await lecturer.fresh();
-  const first = await launch(student, await packageOf(lecturer));
+  const first = await launch(student, await lessonPackage(lecturer));
   await predict(first.frame, RIGHT);
   const kept = await first.leave();
 
@@ -230,8 +234,8 @@ test('a corrected package keeps the answers, and the student is told of those th
   assert.equal((await cut.leave()).core.score.raw, '50');
 });
 
-test('the student is told while the platform does not save', async (lecturer) => {
-  const [files, student] = [await packageOf(lecturer), await lecturer.fresh()];
+test('the student is told while the platform does not save', FAST, async (lecturer) => {
+  const [files, student] = [await lessonPackage(lecturer), await lecturer.fresh()];
   for (const call of ['LMSInitialize', 'LMSSetValue', 'LMSCommit']) {
     await (await launch(student, files, { refused: [call] })).notice.getByText('has not saved').waitFor();
   }
@@ -248,8 +252,8 @@ test('the student is told while the platform does not save', async (lecturer) =>
   assert.deepEqual(await student.axe(), []);
 });
 
-test('a window stops saving when the attempt is opened in another one', async (lecturer) => {
-  const [files, student] = [await packageOf(lecturer), await lecturer.fresh()];
+test('a window stops saving when the attempt is opened in another one', FAST, async (lecturer) => {
+  const [files, student] = [await lessonPackage(lecturer), await lecturer.fresh()];
   const first = await launch(student, files);
   const kept = await first.reports('incomplete', '');
   const second = await launch({ ...student, page: await student.context.newPage() }, files, { kept });
@@ -262,7 +266,7 @@ test('a window stops saving when the attempt is opened in another one', async (l
   assert.equal((await first.reports('incomplete', '')).suspend_data, kept.suspend_data);
 });
 
-test('a course is one attempt with one score, and a second device resumes in its second lesson', { simple: true }, async (lecturer) => {
+test('a course is one attempt with one score, and a second device resumes in its second lesson', { ...FAST, simple: true }, async (lecturer) => {
   const own = (text) => `\`\`\`\`lesson\n${text}\`\`\`\`\n`;
   const course = `---\ncourse: Leaders\n---\n\n${own(LESSON)}\n${own(LESSON.replace('Two leaders', 'Once more'))}`;
   const [files, student] = [await packageOf(lecturer, course, '#/course'), await lecturer.fresh()];
@@ -299,8 +303,8 @@ test('a course is one attempt with one score, and a second device resumes in its
   assert.deepEqual(await storedKeys(student), []);
 });
 
-test('stored attempts are resumed, and the student is told if one lacks moves', async (lecturer) => {
-  const [files, student] = [await packageOf(lecturer), await lecturer.fresh()];
+test('stored attempts are resumed, and the student is told if one lacks moves', FAST, async (lecturer) => {
+  const [files, student] = [await lessonPackage(lecturer), await lecturer.fresh()];
   // Platforms keep such texts for years, so these never change.
   for (const [state, notice] of [
     ['1.eNoBPADD_wEA19Iq4gMCBQAfSAEAAQA4QAIAJ2UBAAIAoIEARYHghFYBGGF0IDEuMnMvMSBpc29sYXRlIGxlYWRlcqbID-Q', /^$/],
@@ -313,7 +317,7 @@ test('stored attempts are resumed, and the student is told if one lacks moves', 
   }
 });
 
-test('a new package of a released course resumes its stored attempt and drafts', async (lecturer) => {
+test('a new package of a released course resumes its stored attempt and drafts', FAST, async (lecturer) => {
   const stored = (name) => read(`tests/releases/course/${name}`);
   const [files, student] = [await packageOf(lecturer, stored('course.md'), '#/course'), await lecturer.fresh()];
   const released = JSON.parse(stored('platform.json'));
@@ -339,7 +343,7 @@ test('a new package of a released course resumes its stored attempt and drafts',
 });
 
 for (const [kind, editor, result] of [['lesson', '#/write', '3 of 4'], ['course', '#/course', '15 of 20']]) {
-  test(`a new package of a ${kind} of 4de98575 resumes its stored attempt`, async (lecturer) => {
+  test(`a new package of a ${kind} of 4de98575 resumes its stored attempt`, FAST, async (lecturer) => {
     const stored = (name) => read(`tests/releases/4de98575/${name}`);
     const [files, student] = [await packageOf(lecturer, stored(`${kind}.md`), editor), await lecturer.fresh()];
     const released = JSON.parse(stored(`${kind}-platform.json`));
@@ -359,7 +363,7 @@ for (const [kind, editor, result] of [['lesson', '#/write', '3 of 4'], ['course'
   });
 }
 
-test('code that solves a task of a course is scored, and returns in another browser, but not to another student', async (fixture) => {
+test('code that solves a task of a course is scored, and returns in another browser, but not to another student', FAST, async (fixture) => {
   const files = await packageOf(fixture, '---\ncourse: Code\n---\n\n## Servers\n\nlesson: build-a-server\n', '#/course');
   const solution = codeOf(example('echo'));
   const { frame, leave } = await launch(fixture, files);

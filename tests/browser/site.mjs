@@ -116,13 +116,14 @@ const TYPES = {
 /**
  * Serves `dist/` below `base`, on a port that the system chooses; with `compress` by gzip, which
  * every host has, each file compressed once. Then `sent()` returns the number of bytes so far.
+ * A test may put further files into the map `added`, as `{ type, body }` by their path.
  */
 export async function serve({ base = '/', headers = {}, types = {}, directory = dist, compress } = {}) {
   const packed = new Map();
   if (!existsSync(join(directory, 'index.html'))) {
     throw new Error(`${directory} holds no page: run \`cargo xtask build\` first`);
   }
-  const requests = [];
+  const [requests, added] = [[], new Map()];
   let sent = 0;
   const server = createServer(async (request, response) => {
     const path = decodeURIComponent(new URL(request.url, 'http://server').pathname);
@@ -132,6 +133,7 @@ export async function serve({ base = '/', headers = {}, types = {}, directory = 
     // origin, and a browser takes them only if the host lets every origin read.
     const common = { 'access-control-allow-origin': '*', 'cache-control': 'no-cache', ...headers };
     if (path === FRAME_PATH) return answer(response, 200, 'text/html', framePage(request.url));
+    if (added.has(path)) return answer(response, 200, added.get(path).type, added.get(path).body);
     const file = path.startsWith(base) ? normalize(path.slice(base.length - 1)) : undefined;
     const found = file && fileIn(directory, file);
     if (!found) return answer(response, 404, 'text/plain', `nothing at ${path}`, common);
@@ -148,7 +150,7 @@ export async function serve({ base = '/', headers = {}, types = {}, directory = 
     server.closeAllConnections();
     return new Promise((done) => server.close(done));
   };
-  return { origin, root: origin + base, requests, sent: () => sent, close };
+  return { origin, root: origin + base, requests, added, sent: () => sent, close };
 }
 
 export const FRAME_PATH = '/__frame';
