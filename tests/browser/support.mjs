@@ -63,7 +63,7 @@
 //   expectProblem(pattern)   see above
 //   t         the context of node:test
 //
-// When a test fails, a picture of its page is left in target/browser/.
+// When a test fails, a picture of each of its pages is left in target/browser/.
 
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync } from 'node:fs';
@@ -162,9 +162,11 @@ async function fixtureFor(t, server, options, cleanups, body) {
     await body(fixture);
     watch.judge();
   } catch (error) {
+    const others = watch.contexts.flatMap((context) => context.pages()).filter((page) => page !== fixture.page);
     await picture(t.name, fixture.page);
+    for (const [index, page] of others.entries()) await picture(`${t.name} ${index + 2}`, page);
     // The page's error message usually shows why the test did not find an element.
-    if (watch.problems.length) error.message += `\nThe page:\n  ${watch.problems.join('\n  ')}`;
+    if (watch.problems.length) t.diagnostic(`The page:\n  ${watch.problems.join('\n  ')}`);
     throw error;
   }
 }
@@ -304,9 +306,11 @@ class Watch {
     this.origin = origin;
     this.problems = [];
     this.expected = [];
+    this.contexts = [];
   }
 
   over(context) {
+    this.contexts.push(context);
     const note = (problem) => this.problems.push(problem);
     const foreign = (url) => !/^(data|blob|about):/.test(url) && new URL(url).origin !== this.origin;
     context.on('request', (request) => {
