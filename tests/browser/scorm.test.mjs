@@ -212,7 +212,8 @@ test('the answers that a released package left in the browser move to their own 
 
 test('a corrected package keeps the answers, and the student is told of those that are lost', FAST, async (lecturer) => {
   const student = await lecturer.fresh();
-  const first = await launch(student, await lessonPackage(lecturer));
+  // The editor that makes the corrections must have made the first package too.
+  const first = await launch(student, await packageOf(lecturer, LESSON));
   await predict(first.frame, RIGHT);
   const kept = await first.leave();
 
