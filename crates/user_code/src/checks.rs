@@ -2,6 +2,7 @@
 //! [`Invariants`] read what the code says about itself.
 
 use std::collections::BTreeMap;
+use std::mem::{Discriminant, discriminant};
 
 use super::body::{definite, shortened};
 use super::invariants::{Invariants, Occasion, in_code};
@@ -39,10 +40,15 @@ const NEVER_SETTLED: Doubt = Doubt::Untested(
 const ONLY_LATE: Doubt = Doubt::Unproven(
     "a read misses an old update, which the network or a recent action may only have delayed",
 );
+const CUT_OFF: Doubt =
+    Doubt::Unmeasured("a read misses an old update while a node is down or a link is cut");
 const NO_REQUEST: Doubt = Doubt::Unmeasured("no client has made a request");
 const NO_DUTY: Doubt = Doubt::Unmeasured("no request has ended that its node had to answer");
 const FEW_CALLS: Doubt =
     Doubt::Unmeasured("messages are counted after 100 operations without faults");
+
+/// A kind of read at a node.
+type Read<Op> = (NodeId, Discriminant<Op>);
 
 /// What the clients have seen.
 #[derive(Clone)]
@@ -59,8 +65,9 @@ pub struct Monitor<W: Workload> {
     errors: BTreeMap<NodeId, (u64, String)>,
     /// When the first update was acknowledged.
     first_update: Option<Time>,
-    /// The nodes that have missed an old update, and have not been read without an excuse since.
-    stale: Vec<NodeId>,
+    /// The reads that have missed an old update, each with the doubt that it has raised. Only the same
+    /// kind of read at the same node, without an excuse, answers that doubt.
+    stale: Vec<(Read<W::Op>, Doubt)>,
     invariants: Invariants,
     is_like_maelstrom: bool,
 }
@@ -221,26 +228,32 @@ impl<W: Workload> Monitor<W> {
         if updates {
             self.first_update.get_or_insert(call.now);
         }
-        if !reads || !W::HAS_UPDATES_TO_LOSE {
+        if (updates && !reads) || !W::HAS_UPDATES_TO_LOSE {
             return;
         }
 
         let Some(first_update) = self.first_update else { return };
         let doubts = verdicts.doubts(Property::NothingLost);
+        let read = (situation.server, discriminant(call.op));
         if call.settled >= Some(first_update) {
-            doubts.dispel(NEVER_SETTLED);
-            self.stale.retain(|it| *it != situation.server);
-            if self.stale.is_empty() {
-                doubts.dispel(ONLY_LATE);
+            if reads {
+                doubts.dispel(NEVER_SETTLED);
             }
-        } else if !self.stale.contains(&situation.server)
-            && let settled = situation.settled_at_best()
+            self.stale.retain(|it| it.0 != read);
+            for doubt in [ONLY_LATE, CUT_OFF] {
+                if self.stale.iter().all(|it| it.1 != doubt) {
+                    doubts.dispel(doubt);
+                }
+            }
+        } else if let settled = situation.settled_at_best()
             && settled >= Some(first_update)
+            && let doubt = if situation.is_connected() { ONLY_LATE } else { CUT_OFF }
+            && !self.stale.contains(&(read, doubt.clone()))
             && let Some(mut checker) = self.checker.clone()
             && checker.answer(&Call { settled, ..*call }, out).is_err()
         {
-            self.stale.push(situation.server);
-            doubts.reopen(ONLY_LATE);
+            self.stale.push((read, doubt.clone()));
+            doubts.reopen(doubt);
         }
     }
 

@@ -18,15 +18,17 @@ pub struct Situation<'a> {
 impl Situation<'_> {
     /// See [`Call::settled`](interleave_check::workloads::Call::settled).
     pub fn settled(self) -> Option<Time> {
-        let settled = self.called_at.checked_sub(self.terms.settle);
-        settled.filter(|_| self.was_quiet_for(self.terms.settle) && self.is_whole())
+        self.settled_at_best().filter(|_| self.was_quiet_for(self.terms.settle) && self.is_whole())
     }
 
-    /// What would count as settled without lossy links and recent actions. `None` while some servers
-    /// cannot reach each other at all.
+    /// What would count as settled without any fault or action.
     pub fn settled_at_best(self) -> Option<Time> {
-        let is_connected = self.all_pairs(|one, other| self.truth.is_open(one, other));
-        self.called_at.checked_sub(self.terms.settle).filter(|_| is_connected)
+        self.called_at.checked_sub(self.terms.settle)
+    }
+
+    /// Returns true if all servers can reach each other, if only over lossy links.
+    pub fn is_connected(self) -> bool {
+        self.all_pairs(|one, other| self.truth.is_open(one, other))
     }
 
     /// Says why the server has to answer, if it has. A bad link to the client excuses silence, but not

@@ -305,4 +305,30 @@ fn a_late_action_lets_no_lost_update_pass() {
         let lines = format!("own_set nodes=2 clients=2; at 0.1s c1 add 1; {reads}");
         expect("check -", &scenario(&lines, &slow), code, words);
     }
+
+    // A run may show a stale read during a fault, but that does not prove that nothing is lost.
+    for fault in ["at 4s crash n3", "at 4s cut n3 > n1"] {
+        let lines = format!("own_set; at 0.1s c1 add 1; at 3.5s c1 read; {fault}; at 9s c2 read");
+        expect("check -", &scenario(&lines, alone), HOLDS, "passed");
+        let lines = format!("{lines}; expect always nothing_lost");
+        expect("check -", &scenario(&lines, alone), UNDECIDED, "a node is down or a link is cut");
+    }
+}
+
+#[test]
+fn a_late_action_lets_no_lost_commit_pass() {
+    let code = "let committed = {}; \
+        node.on('send', (req) => node.reply(req, { type: 'send_ok', offset: 1 })); \
+        node.on('poll', (req) => node.reply(req, { type: 'poll_ok', msgs: { a: [[1, 7]] } })); \
+        node.on('commit_offsets', (req) => { committed = req.body.offsets; \
+            node.reply(req, { type: 'commit_offsets_ok' }); }); \
+        node.on('list_committed_offsets', (req) => \
+            node.reply(req, { type: 'list_committed_offsets_ok', offsets: committed }));";
+    let with = |lines| {
+        let start = "own_kafka; at 0.1s c1 send a 7; at 0.5s c1 poll a; at 0.7s c1 commit a";
+        scenario(&format!("{start}; {lines}"), code)
+    };
+    expect("check -", &with("at 5s c2 list a"), FAILS, "nothing_lost");
+    let late = with("at 4.9s clock n2 offset=+5ms; at 5s c2 list a; at 9s c2 poll a");
+    expect("check -", &late, UNDECIDED, "misses an old update");
 }
