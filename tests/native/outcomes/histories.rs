@@ -30,6 +30,17 @@ fn a_counter_with_too_many_sums_is_undecided() {
 }
 
 #[test]
+fn a_failed_read_does_not_hide_a_stale_sum() {
+    let stale = "0 invoke add 5; 0 ok add 5; 0 invoke read nil; 0 ok read 5; \
+        1 invoke read nil; 1 ok read 0";
+    let then = |end| history(&format!("{stale}; 1 invoke read nil; 1 {end}"));
+    expect("history -", &history(stale), FAILS, "Invalid");
+    expect("history -", &then("fail read nil"), UNDECIDED, "no later read of it succeeds");
+    expect("history -", &then("info read nil"), UNDECIDED, "no later read of it succeeds");
+    expect("history -", &then("ok read 5"), HOLDS, "Valid");
+}
+
+#[test]
 fn a_history_that_tests_no_update_is_undecided() {
     expect("history -", &case("kafka-no-send.edn"), UNDECIDED, "no send succeeded");
     expect("history -", &case("broadcast-only-reads.edn"), UNDECIDED, "no read began after");

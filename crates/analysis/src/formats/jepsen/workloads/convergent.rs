@@ -162,11 +162,21 @@ impl<C: Checker<Op = GrowOp>> Object<C> {
     /// The successful reads with which processes end here, after every addition. In a finished run of
     /// Maelstrom these are the ones with `:final?`, a mark that `history.txt` lacks.
     pub fn final_reads(&self, calls: &Calls) -> BTreeSet<usize> {
+        self.closing_reads(calls, |_| true)
+    }
+
+    /// The same, but a process may have gone on to calls that did not succeed.
+    pub fn last_answered_reads(&self, calls: &Calls) -> BTreeSet<usize> {
+        self.closing_reads(calls, |call| call.ok().is_some())
+    }
+
+    fn closing_reads(&self, calls: &Calls, counts: fn(&Call) -> bool) -> BTreeSet<usize> {
         let additions = self.exchanges.iter().filter(|it| it.op != GrowOp::Read);
         let additions = additions.map(|it| &calls.all[it.call]);
         let end = additions.map(|call| call.end.as_ref().map_or(call.at, |end| end.at)).max();
         let mut last = BTreeMap::new();
-        last.extend(self.exchanges.iter().map(|it| (calls.all[it.call].process, it.call)));
+        let counted = self.exchanges.iter().filter(|it| counts(&calls.all[it.call]));
+        last.extend(counted.map(|it| (calls.all[it.call].process, it.call)));
         let is_final = |call: &Call| Some(call.at) >= end && call.ok().is_some();
         last.into_values().filter(|place| is_final(&calls.all[*place])).collect()
     }

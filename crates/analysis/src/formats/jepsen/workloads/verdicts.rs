@@ -155,7 +155,15 @@ async fn counter(calls: &Calls, object: &Object<CounterChecker>, is_strict: bool
         Verdict::Valid(_) if finals.is_empty() => Verdict::Undecided(
             "a read is stale, which is not linearizable, and no final read shows the sum in the end".into(),
         ),
-        Verdict::Valid(_) => Verdict::Valid(Some(stale)),
+        Verdict::Valid(_) => {
+            let last = object.last_answered_reads(calls);
+            match replay(calls, all, &mut CounterChecker::default(), &|it| last.contains(&it)).await {
+                Verdict::Valid(_) => Verdict::Valid(Some(stale)),
+                _ => Verdict::Undecided(
+                    "a process reads a stale sum after all additions, and no later read of it succeeds".into(),
+                ),
+            }
+        }
         verdict => verdict,
     }
 }
