@@ -16,7 +16,7 @@ fn the_last_polls_go_on_to_the_end_of_a_long_log() {
 
     let result = desk.test(module, &format!("{LONG_LOG} wrong --node-count 1"));
     assert_eq!(result["broken"], "nothing_lost");
-    says(&result["because"], "at offset 41 of key 0, but no node delivers it");
+    says(&result["because"], "at offset 41 of key 0, but n0 lacks it");
 }
 
 /// Nobody asks the second node, so no answer proves that a message is lost.

@@ -332,3 +332,20 @@ fn a_late_action_lets_no_lost_commit_pass() {
     let late = with("at 4.9s clock n2 offset=+5ms; at 5s c2 list a; at 9s c2 poll a");
     expect("check -", &late, UNDECIDED, "misses an old update");
 }
+
+#[test]
+fn every_node_of_a_log_has_to_deliver_a_message() {
+    let code = "const log = []; \
+        node.on('send', (req) => \
+            node.reply(req, { type: 'send_ok', offset: log.push([log.length, req.body.msg]) - 1 })); \
+        node.on('poll', (req) => node.reply(req, { type: 'poll_ok', msgs: { a: log } }));";
+    let with = |settings, polls| {
+        scenario(&format!("own_kafka nodes=2 {settings}; at 0.1s c1 send a 7; {polls}"), code)
+    };
+    let both = "at 5s c1 poll a; at 5s c2 poll a";
+    expect("check -", &with("", both), FAILS, "but n2 lacks it long afterwards");
+    expect("check -", &with("strict=off", both), HOLDS, "passed");
+    expect("check -", &with("", "at 1s c2 poll a; at 5s c1 poll a"), HOLDS, "passed");
+    let late = format!("at 4.9s clock n1 offset=+5ms; {both}");
+    expect("check -", &with("", &late), UNDECIDED, "misses an old update");
+}

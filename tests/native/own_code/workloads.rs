@@ -36,7 +36,7 @@ fn a_planted_bug_is_found_and_named() {
             "was acknowledged",
         ),
         ("kafka", "at >= offsets[key]", "true", "goes back to offset"),
-        ("kafka", "slice(0, 2)", "slice(0, -1)", "no node delivers it"),
+        ("kafka", "slice(0, 2)", "slice(0, -1)", "lacks it long afterwards"),
         ("list-append", "'lin-kv'", "'seq-kv'", "which is not strict serializable"),
         (
             "list-append",

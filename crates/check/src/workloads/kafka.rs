@@ -15,7 +15,7 @@ use interleave_model::types::Time;
 #[derive(Clone)]
 pub struct KafkaChecker {
     logs: SharedMap<Rc<str>, Rc<Log>>,
-    /// The number of nodes. A message is lost when none of them delivers it.
+    /// A message is lost when so many nodes do not deliver it.
     servers: usize,
     commits: Commits,
     judges_commits: bool,
@@ -277,7 +277,10 @@ impl Log {
                 entry.withheld_by.push(call.server.to_string());
                 if entry.withheld_by.len() == servers {
                     let told = entry.told(&self.key, *offset);
-                    return Err(format!("{told}, but no node delivers it long afterwards"));
+                    return Err(match servers {
+                        1 => format!("{told}, but {} lacks it long afterwards", call.server),
+                        _ => format!("{told}, but no node delivers it long afterwards"),
+                    });
                 }
             }
         }

@@ -46,7 +46,9 @@ impl Workload for Kafka {
     fn checker(params: &Params) -> KafkaChecker {
         let servers = Self::terms(params).peers as usize;
         match Param::STRICT.get(params) {
-            true => KafkaChecker::judging_commits(servers),
+            // Maelstrom is content if any node delivers a message.
+            true if Param::LIKE_MAELSTROM.get(params) => KafkaChecker::judging_commits(servers),
+            true => KafkaChecker::judging_commits(1),
             false => KafkaChecker::new(servers),
         }
     }
