@@ -157,6 +157,9 @@ async fn counter(calls: &Calls, object: &Object<CounterChecker>, is_strict: bool
         ),
         Verdict::Valid(_) => {
             let last = object.last_answered_reads(calls);
+            if last == finals {
+                return Verdict::Valid(Some(stale));
+            }
             match replay(calls, all, &mut CounterChecker::default(), &|it| last.contains(&it)).await {
                 Verdict::Valid(_) => Verdict::Valid(Some(stale)),
                 _ => Verdict::Undecided(
