@@ -91,3 +91,11 @@ fn a_misspelt_column_leaves_the_search_undecided() {
     let (code, words) = sql(text, "postgres --every-order");
     assert!(code == Some(3) && words.contains("T1 fails in every order: column"), "{words}");
 }
+
+#[test]
+fn a_search_through_one_session_is_undecided() {
+    let text =
+        "CREATE TABLE t (id INT PRIMARY KEY);\nDELETE FROM t; -- T1\n-- the other\nDELETE FROM t;";
+    let (code, words) = sql(text, "postgres --every-order");
+    assert!(code == Some(3) && words.contains("need a second session"), "{words}");
+}

@@ -134,9 +134,12 @@ impl Search {
         self.stack.is_empty() && self.max_switches == usize::MAX
     }
 
-    /// Returns true if a search without a finding cannot rule one out.
+    /// Returns true if a search without a finding cannot rule one out, or has had no sessions to mix.
     pub fn is_undecided(&self) -> bool {
-        self.has_undecided || self.sweeps.crossing.is_some() || self.misfit.is_some()
+        self.programs.len() < 2
+            || self.has_undecided
+            || self.sweeps.crossing.is_some()
+            || self.misfit.is_some()
     }
 
     /// The best orders so far, each with its title.
@@ -152,6 +155,9 @@ impl Search {
 
     /// Says how far it has come, what it has found, and in the end what it has ruled out.
     pub fn status(&self) -> String {
+        if self.programs.len() < 2 {
+            return "There is nothing to try, because other orders need a second session.".into();
+        }
         let (is_done, percent) = (self.is_done(), (self.progress * 100.0) as u32 + 1);
         let mut text = match self.orders {
             orders if !is_done => format!("Tried {orders} orders, less than {percent}% of all."),
