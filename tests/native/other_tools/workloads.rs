@@ -46,7 +46,8 @@ fn a_set_has_lost_what_its_last_read_lacks() {
     let table = "
         0 broadcast 0 -> ok; 1 read nil -> nil; 2 broadcast 1 -> info; 1 read nil -> [0 0] => 0, Valid broadcast
         0 broadcast 0 -> ok; 0 read nil -> [0]; 1 read nil -> [] => 1, p1 read → [], on line 6
-        0 broadcast 0 -> ok; 1 read nil -> []; 0 read nil -> [0] => 0, stale read: p0's 0 was acknowledged
+        0 broadcast 0 -> ok; 1 read nil -> []; 0 read nil -> [0] => 3, lacks it afterwards, and no later read of that process
+        0 broadcast 0 -> ok; 1 read nil -> []; 0 read nil -> [0]; 1 read nil -> [0] => 0, Valid broadcast
         0 add 4 -> info; 1 read nil -> #{4}; 1 read nil -> #{} => 1, p1 has read 4, but the node of p1 lacks it afterwards
         0 add 4 -> ok; 1 read nil -> #{4 5} => 1, lists 5, which nobody has added
         0 add 4 -> ok; 1 read nil -> [4.0] => 1, a read lists 4.0, but only whole numbers were added

@@ -38,6 +38,11 @@ fn a_failed_read_does_not_hide_a_stale_sum() {
     expect("history -", &then("fail read nil"), UNDECIDED, "no later read of it succeeds");
     expect("history -", &then("info read nil"), UNDECIDED, "no later read of it succeeds");
     expect("history -", &then("ok read 5"), HOLDS, "Valid");
+    for (process, end) in [(1, "fail"), (2, "fail"), (2, "info")] {
+        let addition = format!("{process} invoke add 3; {process} {end} add 3");
+        let events = format!("{stale}; {addition}; 0 invoke read nil; 0 ok read 5");
+        expect("history -", &history(&events), UNDECIDED, "no later read of it succeeds");
+    }
 }
 
 #[test]

@@ -165,14 +165,14 @@ impl<C: Checker<Op = GrowOp>> Object<C> {
         self.closing_reads(calls, |_| true)
     }
 
-    /// The same, but a process may have gone on to calls that did not succeed.
+    /// The same, as if the calls that did not succeed had not been made.
     pub fn last_answered_reads(&self, calls: &Calls) -> BTreeSet<usize> {
         self.closing_reads(calls, |call| call.ok().is_some())
     }
 
     fn closing_reads(&self, calls: &Calls, counts: fn(&Call) -> bool) -> BTreeSet<usize> {
         let additions = self.exchanges.iter().filter(|it| it.op != GrowOp::Read);
-        let additions = additions.map(|it| &calls.all[it.call]);
+        let additions = additions.map(|it| &calls.all[it.call]).filter(|call| counts(call));
         let end = additions.map(|call| call.end.as_ref().map_or(call.at, |end| end.at)).max();
         let mut last = BTreeMap::new();
         let counted = self.exchanges.iter().filter(|it| counts(&calls.all[it.call]));

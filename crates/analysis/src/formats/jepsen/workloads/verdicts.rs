@@ -134,10 +134,13 @@ async fn set(
             Verdict::Undecided(NO_LATER_READ.into())
         }
         None => {
-            let finals = object.final_reads(calls);
-            Verdict::Valid(
-                replay(calls, all, &mut checker, &|it| finals.contains(&it)).await.violation(),
-            )
+            let last = object.last_answered_reads(calls);
+            match replay(calls, all, &mut checker, &|it| last.contains(&it)).await.violation() {
+                Some(Finding { why, .. }) => {
+                    Verdict::Undecided(format!("{why}, and no later read of that process succeeds"))
+                }
+                None => Verdict::Valid(None),
+            }
         }
     }
 }
