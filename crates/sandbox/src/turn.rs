@@ -100,6 +100,8 @@ pub enum Evidence {
     Decided,
     /// It has returned 0, NaN, null or an empty text.
     Vague,
+    /// An invariant has passed a `Map` or `Set` to this function of `Object`, which sees no items.
+    Overlooked,
     /// An invariant has read a field that is missing: of a node, or within its values.
     Missed { is_within: bool },
     /// A node has shown that field.

@@ -122,6 +122,7 @@ impl Output {
                     Some("declared") => Evidence::Declared,
                     Some("decided") => Evidence::Decided,
                     Some("vague") => Evidence::Vague,
+                    Some("overlooked") => Evidence::Overlooked,
                     Some("missed") => Evidence::Missed { is_within },
                     Some("shown") => Evidence::Shown { is_within },
                     _ => return Err(tampered()),

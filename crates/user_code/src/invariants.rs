@@ -114,6 +114,10 @@ impl Invariants {
                     }
                 }
                 Evidence::Vague => doubts.raise(Doubt::Vague(invariant(name))),
+                Evidence::Overlooked => doubts.raise(Doubt::Lasting(
+                    "an invariant passes a Map or Set to `Object.keys`, `values` or `entries`, which \
+                     find nothing in it",
+                )),
                 Evidence::Shown { is_within } => doubts.dispel(unshown(is_within, name)),
                 // A name that no invariant spells out is data, such as the id in `votes[id]`.
                 Evidence::Missed { .. } if !self.spells(at, &name) => {}

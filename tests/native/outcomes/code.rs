@@ -349,3 +349,17 @@ fn every_node_of_a_log_has_to_deliver_a_message() {
     let late = format!("at 4.9s clock n1 offset=+5ms; {both}");
     expect("check -", &with("", &late), UNDECIDED, "misses an old update");
 }
+
+#[test]
+fn an_invariant_cannot_take_a_map_for_an_empty_object() {
+    let with = |entries| {
+        let code = format!(
+            "node.show({{ decided: new Map([[1, node.nodeId()]]) }}); {ECHO} \
+             node.invariant('agreed', (nodes, memory) => nodes.every((it) => \
+                 [...{entries}].every(([slot, value]) => (memory[slot] ??= value) === value)));"
+        );
+        scenario("own_echo nodes=2; at 0.1s c1 echo a", &code)
+    };
+    expect("check -", &with("it.decided.entries()"), FAILS, "invariants is violated");
+    expect("check -", &with("Object.entries(it.decided)"), UNDECIDED, "passes a Map or Set");
+}
