@@ -87,6 +87,37 @@ fn engines_go_on_checking_the_properties_that_they_do_not_promise() {
 }
 
 #[test]
+fn a_line_that_rules_out_a_misspelt_value_is_undecided() {
+    let with =
+        |line| scenario(&format!("raft clients=1; at 1s c1 put x a-b; until 2s; {line}"), "");
+    for (line, found) in [
+        ("expect never c1 answer 1 = OK", "`ok`"),
+        ("expect never n1 key x = a_b", "`a-b`"),
+        ("expect never n1.voted_for = None", "`none`"),
+        ("expect at 0s n1.voted_for != None", "`none`"),
+    ] {
+        expect("check -", &with(line), UNDECIDED, found);
+    }
+    expect("check -", &with("expect never c1 answer 1 = ok"), FAILS, "it was true");
+    expect("check -", &with("expect never n1 key x = ab"), HOLDS, "passed");
+
+    let sql = "sql database=postgres level=read_committed; clock off; \
+        setup> CREATE TABLE t (id INT PRIMARY KEY, n INT); setup> INSERT INTO t VALUES (1, 1); \
+        A> BEGIN; A> SELECT n FROM t WHERE id = 1; B> UPDATE t SET n = 2 WHERE id = 1; \
+        A> UPDATE t SET n = 3 WHERE id = 1; A> COMMIT; expect never answer outcome = lost_update";
+    expect("check -", &scenario(sql, ""), UNDECIDED, "the run has `lost update`");
+}
+
+#[test]
+fn no_property_holds_from_a_state_that_cannot_be_reached() {
+    let lines = "raft nodes=3 clients=0; given n1 log 1 2; given n2 log 1 3; given n3 log 1 3; \
+        given n2 role leader; until 10ms; expect always leader_completeness";
+    expect("check -", &scenario(lines, ""), HOLDS, "passed");
+    let lines = format!("{lines}; given n1 commit_index 2");
+    expect("check -", &scenario(&lines, ""), UNDECIDED, "cannot reach the given state");
+}
+
+#[test]
 fn a_history_without_answers_is_undecided() {
     let text = case("history-no-answers.scenario");
     expect("check -", &text, UNDECIDED, "no call succeeded");

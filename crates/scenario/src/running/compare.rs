@@ -35,6 +35,12 @@ pub(super) fn holds(
     is_equal == (op == Op::Equal)
 }
 
+/// Returns true if two texts differ, but only in case or in what separates their words.
+pub(super) fn look_alike(one: &str, other: &str) -> bool {
+    let plain = |it: u8| if b"_-".contains(&it) { b' ' } else { it.to_ascii_lowercase() };
+    one != other && one.bytes().map(plain).eq(other.bytes().map(plain))
+}
+
 fn same_words(one: &str, other: &str) -> bool {
     let covers = |a: &str, b: &str| b.split(' ').all(|word| a.split(' ').any(|it| it == word));
     covers(one, other) && covers(other, one)

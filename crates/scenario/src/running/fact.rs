@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use super::compare::holds;
+use super::compare::{holds, look_alike};
 use crate::syntax::action::print_target;
 use crate::syntax::expect::{CallState, Condition, Counted, Fact, FieldFact, LoadFact, Op};
 use crate::syntax::units::show_share;
@@ -24,6 +24,8 @@ pub struct Scene<'a> {
     snapshots: RefCell<Vec<Option<Rc<NodeSnapshot>>>>,
     calls: RefCell<Option<Rc<Vec<Call>>>>,
     looks: Cell<u64>,
+    /// A value that a fact has missed only by its spelling.
+    lookalike: Cell<Option<String>>,
 }
 
 /// `Ok` if the fact holds, or else the actual state.
@@ -39,12 +41,24 @@ impl<'a> Scene<'a> {
             snapshots: RefCell::new(vec![None; count]),
             calls: RefCell::new(None),
             looks: Cell::new(0),
+            lookalike: Cell::new(None),
         }
     }
 
     /// The amount of work so far: nodes and calls read.
     pub fn looks(&self) -> u64 {
         self.looks.get()
+    }
+
+    /// Returns a value that a fact has missed only by its spelling, since the last call.
+    pub(super) fn take_lookalike(&self) -> Option<String> {
+        self.lookalike.take()
+    }
+
+    fn note_spelling(&self, found: &str, wanted: &str) {
+        if look_alike(found, wanted) {
+            self.lookalike.set(Some(found.to_string()));
+        }
     }
 
     /// Judges a fact.
@@ -75,7 +89,7 @@ impl<'a> Scene<'a> {
             },
             Fact::Log(target, wanted) => self.each(target, |snapshot| judge_log(snapshot, wanted)),
             Fact::Row { target, key, value } => {
-                self.each(target, |snapshot| judge_row(snapshot, key, value))
+                self.each(target, |snapshot| self.judge_row(snapshot, key, value))
             }
             Fact::Count(counted, op, number) => self.judge_count(*counted, *op, *number),
             Fact::Answer { client, number, value } => self.judge_answer(*client, *number, value),
@@ -174,20 +188,43 @@ impl<'a> Scene<'a> {
             (value, None) => value.clone(),
             (_, Some(_)) => return Err(format!("{} does not have a value per node", fact.name)),
         };
+        let shown = value.show(names);
+        self.note_spelling(&shown, &fact.value);
         if holds(self.session, (&value, false), fact.op, &fact.value) {
             return Ok(());
         }
-        Err(format!("{}.{} was {}", snapshot.name, fact.name, value.show(names)))
+        Err(format!("{}.{} was {shown}", snapshot.name, fact.name))
+    }
+
+    fn judge_row(&self, snapshot: &NodeSnapshot, key: &str, wanted: &str) -> Judged {
+        let rows = snapshot.view.panels.iter().find_map(|panel| match panel {
+            Panel::Table { rows, .. } => Some(rows),
+            _ => None,
+        });
+        let Some(rows) = rows else { return Err(format!("{} shows no table", snapshot.name)) };
+        let found = rows.iter().find(|(name, _)| name == key);
+        let found = found.map_or("absent", |(_, value)| value.as_str());
+        self.note_spelling(found, wanted);
+        if found == wanted {
+            Ok(())
+        } else {
+            Err(format!("{key} was {found} at {}", snapshot.name))
+        }
     }
 
     fn judge_question(&self, question: &[&str], fact: &FieldFact) -> Judged {
         let names = self.session.names();
         self.looks.set(self.looks.get() + u64::from(names.servers));
         let Solution { value, is_set, explanation } = answer(self.session, question)?;
+        let shown = value.show(names);
+        self.note_spelling(&shown, &fact.value);
         if holds(self.session, (&value, is_set), fact.op, &fact.value) {
             return Ok(());
         }
-        Err(format!("the answer was {}. {}", value.show(names), explanation.trim_end_matches('.')))
+        match explanation.trim_end_matches('.') {
+            same if same == shown => Err(format!("the answer was {shown}")),
+            explanation => Err(format!("the answer was {shown}. {explanation}")),
+        }
     }
 
     /// The value that a fact compares. `None` for a latency if nothing was answered.
@@ -257,7 +294,10 @@ impl<'a> Scene<'a> {
             None => Err("there was no such call".to_string()),
             Some(call) => match &call.outcome {
                 Outcome::Done { out, .. } if out == value => Ok(()),
-                Outcome::Done { out, .. } => Err(format!("the answer to {} was {out}", call.op)),
+                Outcome::Done { out, .. } => {
+                    self.note_spelling(out, value);
+                    Err(format!("the answer to {} was {out}", call.op))
+                }
                 Outcome::Open => Err(format!("{} was not answered", call.op)),
                 Outcome::Refused { why, .. } => Err(format!("{} was refused: {why}", call.op)),
                 Outcome::Unknown { .. } => Err(format!("the client gave up on {}", call.op)),
@@ -318,15 +358,4 @@ fn judge_log(snapshot: &NodeSnapshot, wanted: &[u64]) -> Judged {
     let shown: Vec<String> = cells.iter().map(|cell| show_generation(cell.generation)).collect();
     let shown = if shown.is_empty() { "empty".to_string() } else { shown.join(" ") };
     Err(format!("the log of {} was {shown}", snapshot.name))
-}
-
-fn judge_row(snapshot: &NodeSnapshot, key: &str, wanted: &str) -> Judged {
-    let rows = snapshot.view.panels.iter().find_map(|panel| match panel {
-        Panel::Table { rows, .. } => Some(rows),
-        _ => None,
-    });
-    let Some(rows) = rows else { return Err(format!("{} shows no table", snapshot.name)) };
-    let found = rows.iter().find(|(name, _)| name == key);
-    let found = found.map_or("absent", |(_, value)| value.as_str());
-    if found == wanted { Ok(()) } else { Err(format!("{key} was {found} at {}", snapshot.name)) }
 }

@@ -8,7 +8,7 @@ use super::conclusion::violation;
 use super::fact::{Judged, Scene};
 use super::{collapse, idle};
 use crate::limits::MAX_EVENTS;
-use crate::syntax::expect::{Expectation, Fact, HistoryFact, When};
+use crate::syntax::expect::{Expectation, Fact, HistoryFact, Op, When};
 use crate::{Expect, FullScenario, Scenario};
 use interleave_check::{Judgement, Limits, turns};
 use interleave_model::types::{SECOND, Span, Time};
@@ -178,6 +178,21 @@ impl Report {
 struct Pending {
     expect: Expect,
     state: State,
+    /// A value of the run that its fact has missed only by its spelling.
+    lookalike: Option<String>,
+}
+
+impl Pending {
+    /// Says why it may hold by a slip: a line that rules out a misspelt value rules out nothing.
+    fn slip(&self) -> Option<String> {
+        let rules_out = match &self.expect.what {
+            Expectation::Fact(When::Never, _) => true,
+            Expectation::Fact(_, Fact::Field(field)) => field.op == Op::NotEqual,
+            _ => false,
+        };
+        let found = self.lookalike.as_ref().filter(|_| rules_out)?;
+        Some(format!("the run has `{found}`, which differs only in its spelling"))
+    }
 }
 
 #[derive(Clone, PartialEq, Eq)]
@@ -205,7 +220,9 @@ impl Runner {
     fn with(scenario: &Scenario, mut session: Box<dyn Session>) -> Runner {
         session.watch_actions();
         let expects = scenario.expects.iter().cloned();
-        let expects = expects.map(|expect| Pending { expect, state: State::Open(None) }).collect();
+        let expects = expects
+            .map(|expect| Pending { expect, state: State::Open(None), lookalike: None })
+            .collect();
         let scenario = scenario.clone();
         let mut runner = Runner { scenario, session, expects, looks: 0, stopped: None };
         runner.look();
@@ -311,8 +328,9 @@ impl Runner {
     fn look(&mut self) {
         let here = Position::of(&*self.session);
         let scene = Scene::new(&*self.session);
-        for (when, fact, state) in open_facts(&mut self.expects) {
+        for (when, fact, state, lookalike) in open_facts(&mut self.expects) {
             state.follow(when, here, || scene.judge(fact));
+            *lookalike = scene.take_lookalike().or(lookalike.take());
         }
         self.looks += scene.looks() + self.expects.len() as u64 / EXPECTS_PER_LOOK;
     }
@@ -322,7 +340,7 @@ impl Runner {
         let Position { step, at: now } = Position::of(&*self.session);
         let passed = |at: Time| Position { step, at: at.min(self.scenario.until) };
         let scene = Scene::new(&*self.session);
-        for (when, fact, state) in open_facts(&mut self.expects) {
+        for (when, fact, state, lookalike) in open_facts(&mut self.expects) {
             if matches!(fact, Fact::Load(fact) if fact.recent) {
                 for at in slice_ends(now).take_while(|&at| at < next && at <= self.scenario.until) {
                     if matches!(state, State::Open(_)) {
@@ -358,6 +376,7 @@ impl Runner {
                 }
                 _ => {}
             }
+            *lookalike = scene.take_lookalike().or(lookalike.take());
         }
         self.looks += scene.looks();
     }
@@ -399,6 +418,12 @@ impl Runner {
             _ if self.stopped.is_some() => unfinished(),
             (Expectation::Fact(When::Always | When::Never, _), _) => Conclusion::Holds,
             (Expectation::Fact(..), _) => unfinished(),
+            (Expectation::Holds(_), _)
+                if let Some(blame) = self.scenario.entry.kind.given.blame(run.setup()) =>
+            {
+                // The properties are checked step by step, on top of a sound start.
+                Conclusion::Undecided(blame)
+            }
             (Expectation::Holds(place), _) => Conclusion::on_property(&verdicts[place], run),
             (Expectation::Violated(_), _) => Conclusion::Fails("it was not violated".to_string()),
             (Expectation::Recovered(is_wanted), _) => {
@@ -408,7 +433,8 @@ impl Runner {
                 Conclusion::on_history(fact, &self.judge(fact, limits))
             }
         };
-        Outcome { line, text, conclusion, since }
+        let slip = pending.slip().map_or(Conclusion::Holds, Conclusion::Undecided);
+        Outcome { line, text, conclusion: conclusion.max(slip), since }
     }
 
     /// Checks the clients' history against an expectation.
@@ -452,11 +478,13 @@ impl Runner {
     }
 }
 
-/// The facts that are still undecided, with the time for which each is expected.
-fn open_facts(expects: &mut [Pending]) -> impl Iterator<Item = (When, &Fact, &mut State)> {
-    expects.iter_mut().filter_map(|Pending { expect, state }| match &expect.what {
+/// The facts that are still undecided, each with the time for which it is expected and its lookalike.
+fn open_facts(
+    expects: &mut [Pending],
+) -> impl Iterator<Item = (When, &Fact, &mut State, &mut Option<String>)> {
+    expects.iter_mut().filter_map(|Pending { expect, state, lookalike }| match &expect.what {
         Expectation::Fact(when, fact) if matches!(state, State::Open(_)) => {
-            Some((*when, fact, state))
+            Some((*when, fact, state, lookalike))
         }
         _ => None,
     })
