@@ -21,6 +21,7 @@ const PRELUDE: &[(&str, &str)] = &[
     ("losses.js", include_str!("prelude/losses.js")),
     ("values.js", include_str!("prelude/values.js")),
     ("evidence.js", include_str!("prelude/evidence.js")),
+    ("oversights.js", include_str!("prelude/oversights.js")),
     ("clone.js", include_str!("prelude/clone.js")),
     ("time.js", include_str!("prelude/time.js")),
     ("random.js", include_str!("prelude/random.js")),

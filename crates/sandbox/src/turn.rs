@@ -100,8 +100,12 @@ pub enum Evidence {
     Decided,
     /// It has returned 0, NaN, null or an empty text.
     Vague,
-    /// An invariant has passed a `Map` or `Set` to this function of `Object`, which sees no items.
-    Overlooked,
+    /// An invariant has read a `Map` or `Set` like a plain object, which finds no items.
+    OverlookedItems,
+    /// An invariant has tested the items of a list with a callback that has no `return`.
+    NoReturn,
+    /// A callback of `forEach` has returned `false`, which nothing receives.
+    LostFalse,
     /// An invariant has read a field that is missing: of a node, or within its values.
     Missed { is_within: bool },
     /// A node has shown that field.

@@ -114,9 +114,16 @@ impl Invariants {
                     }
                 }
                 Evidence::Vague => doubts.raise(Doubt::Vague(invariant(name))),
-                Evidence::Overlooked => doubts.raise(Doubt::Lasting(
-                    "an invariant passes a Map or Set to `Object.keys`, `values` or `entries`, which \
-                     find nothing in it",
+                Evidence::OverlookedItems => doubts.raise(Doubt::Lasting(
+                    "an invariant finds nothing in a Map or Set, because it uses `for…in`, \
+                     `JSON.stringify` or a function such as `Object.keys`",
+                )),
+                Evidence::NoReturn => doubts.raise(Doubt::Lasting(
+                    "an invariant calls `every`, `filter`, `find` or `some` with a function that has no \
+                     `return`",
+                )),
+                Evidence::LostFalse => doubts.raise(Doubt::Lasting(
+                    "an invariant returns `false` within `forEach`, which ignores it",
                 )),
                 Evidence::Shown { is_within } => doubts.dispel(unshown(is_within, name)),
                 // A name that no invariant spells out is data, such as the id in `votes[id]`.

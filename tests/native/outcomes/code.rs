@@ -351,15 +351,25 @@ fn every_node_of_a_log_has_to_deliver_a_message() {
 }
 
 #[test]
-fn an_invariant_cannot_take_a_map_for_an_empty_object() {
-    let with = |entries| {
+fn an_invariant_that_overlooks_what_it_checks_is_undecided() {
+    let table = "
+        return nodes.every((it) => it.decided.get(1) === 'n1') => 1, invariants is violated
+        return nodes.every((it) => Object.values(it.decided).every((by) => by === 'n1')) => 3, Map or Set
+        for (const it of nodes) for (const slot in it.decided) return false; return true => 3, Map or Set
+        return new Set(nodes.map((it) => JSON.stringify(it.decided))).size < 2 => 3, Map or Set
+        return nodes.filter((it) => { it.decided.has(1) }).length < 2 => 3, has no `return`
+        nodes.forEach((it) => { if (it.decided.has(1)) return false }); return true => 3, within `forEach`
+        nodes.forEach((it) => { if (it.decided.has(2)) return false }); return true => 0, passed
+        return nodes.filter(Boolean).every((it) => { return it.decided.has(1) }) => 0, passed
+        return JSON.stringify(nodes, (_, it) => (it instanceof Map ? [...it] : it)) !== '' => 0, passed";
+    for line in table.trim().lines() {
+        let (body, outcome) = line.rsplit_once(" => ").unwrap();
+        let (exit, words) = outcome.split_once(", ").unwrap();
         let code = format!(
-            "node.show({{ decided: new Map([[1, node.nodeId()]]) }}); {ECHO} \
-             node.invariant('agreed', (nodes, memory) => nodes.every((it) => \
-                 [...{entries}].every(([slot, value]) => (memory[slot] ??= value) === value)));"
+            "node.show({{ decided: new Map([[1, node.nodeId()]]) }}); {ECHO}
+             node.invariant('agreed', (nodes) => {{ {body} }});"
         );
-        scenario("own_echo nodes=2; at 0.1s c1 echo a", &code)
-    };
-    expect("check -", &with("it.decided.entries()"), FAILS, "invariants is violated");
-    expect("check -", &with("Object.entries(it.decided)"), UNDECIDED, "passes a Map or Set");
+        let text = scenario("own_echo nodes=2; at 0.1s c1 echo a", &code);
+        expect("check -", &text, exit.parse().unwrap(), words);
+    }
 }

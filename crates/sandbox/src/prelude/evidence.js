@@ -84,17 +84,6 @@ export function watchBuiltIns() {
   Object.prototype.hasOwnProperty = function (key) {
     return Object.hasOwn(this, key);
   };
-  let hasOverlooked = false;
-  for (const name of /** @type {const} */ (['keys', 'values', 'entries'])) {
-    const usual = Object[name];
-    Object[name] = (/** @type {object} */ object) => {
-      if (!hasOverlooked && (object instanceof Map || object instanceof Set) && object.size > 0) {
-        hasOverlooked = true;
-        emit('evidence', 'overlooked', name);
-      }
-      return usual(object);
-    };
-  }
   Object.defineProperty(Array.prototype, Symbol.toPrimitive, { value: primitiveOfList });
 }
 

@@ -9,6 +9,7 @@ import { setHost, settings } from './host.js';
 import { invariant, report } from './invariants.js';
 import { on, open, receive, reply, rpc, self, send } from './messages.js';
 import { adopt, assert, keep, update } from './observer.js';
+import { watchCallbacks, watchCollections } from './oversights.js';
 import { random, seedRandom } from './random.js';
 import { look, show } from './show.js';
 import { requireAwait, requireBrackets } from './slips.js';
@@ -63,7 +64,11 @@ function boot([id, ids, nextMsgId, seed], stored) {
 function configure(role) {
   Object.assign(settings, role);
   if (settings.isStrict) noticeBuiltIns();
-  if (settings.isObserver) watchBuiltIns();
+  if (settings.isObserver) {
+    watchBuiltIns();
+    watchCollections();
+    watchCallbacks();
+  }
   // The limit on timers relies on a Map.
   Object.freeze(Map.prototype);
   if (settings.isObserver) {
