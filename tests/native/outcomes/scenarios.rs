@@ -93,13 +93,15 @@ fn a_line_that_rules_out_a_misspelt_value_is_undecided() {
     for (line, found) in [
         ("expect never c1 answer 1 = OK", "`ok`"),
         ("expect never n1 key x = a_b", "`a-b`"),
+        ("expect never n1 key x = aB", "`a-b`"),
+        ("expect never n1 key X = a-b", "`x`"),
         ("expect never n1.voted_for = None", "`none`"),
         ("expect at 0s n1.voted_for != None", "`none`"),
     ] {
         expect("check -", &with(line), UNDECIDED, found);
     }
     expect("check -", &with("expect never c1 answer 1 = ok"), FAILS, "it was true");
-    expect("check -", &with("expect never n1 key x = ab"), HOLDS, "passed");
+    expect("check -", &with("expect never n1 key x = a-c"), HOLDS, "passed");
 
     let sql = "sql database=postgres level=read_committed; clock off; \
         setup> CREATE TABLE t (id INT PRIMARY KEY, n INT); setup> INSERT INTO t VALUES (1, 1); \

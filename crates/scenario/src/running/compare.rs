@@ -37,8 +37,18 @@ pub(super) fn holds(
 
 /// Returns true if two texts differ, but only in case or in what separates their words.
 pub(super) fn look_alike(one: &str, other: &str) -> bool {
-    let plain = |it: u8| if b"_-".contains(&it) { b' ' } else { it.to_ascii_lowercase() };
-    one != other && one.bytes().map(plain).eq(other.bytes().map(plain))
+    one != other && joined(one) == joined(other)
+}
+
+/// A text in lower case, without the separators after letters. Those between numbers have a meaning.
+fn joined(text: &str) -> Vec<u8> {
+    let mut joined = Vec::new();
+    for byte in text.bytes() {
+        if !b" _-".contains(&byte) || !joined.last().is_some_and(u8::is_ascii_alphabetic) {
+            joined.push(byte.to_ascii_lowercase());
+        }
+    }
+    joined
 }
 
 fn same_words(one: &str, other: &str) -> bool {

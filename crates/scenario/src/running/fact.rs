@@ -24,7 +24,7 @@ pub struct Scene<'a> {
     snapshots: RefCell<Vec<Option<Rc<NodeSnapshot>>>>,
     calls: RefCell<Option<Rc<Vec<Call>>>>,
     looks: Cell<u64>,
-    /// A value that a fact has missed only by its spelling.
+    /// A key or value that a fact has missed only by its spelling.
     lookalike: Cell<Option<String>>,
 }
 
@@ -50,7 +50,7 @@ impl<'a> Scene<'a> {
         self.looks.get()
     }
 
-    /// Returns a value that a fact has missed only by its spelling, since the last call.
+    /// Returns a key or value that a fact has missed only by its spelling, since the last call.
     pub(super) fn take_lookalike(&self) -> Option<String> {
         self.lookalike.take()
     }
@@ -203,6 +203,9 @@ impl<'a> Scene<'a> {
         });
         let Some(rows) = rows else { return Err(format!("{} shows no table", snapshot.name)) };
         let found = rows.iter().find(|(name, _)| name == key);
+        if found.is_none() {
+            rows.iter().for_each(|(name, _)| self.note_spelling(name, key));
+        }
         let found = found.map_or("absent", |(_, value)| value.as_str());
         self.note_spelling(found, wanted);
         if found == wanted {

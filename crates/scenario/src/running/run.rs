@@ -178,7 +178,7 @@ impl Report {
 struct Pending {
     expect: Expect,
     state: State,
-    /// A value of the run that its fact has missed only by its spelling.
+    /// A key or value of the run that its fact has missed only by its spelling.
     lookalike: Option<String>,
 }
 
