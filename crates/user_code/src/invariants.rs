@@ -119,7 +119,7 @@ impl Invariants {
                      `JSON.stringify` or a function such as `Object.keys`",
                 )),
                 Evidence::NoReturn => doubts.raise(Doubt::Lasting(
-                    "an invariant calls `every`, `filter`, `find` or `some` with a function that has no \
+                    "an invariant calls a method such as `filter` or `some` with a function that has no \
                      `return`",
                 )),
                 Evidence::LostFalse => doubts.raise(Doubt::Lasting(

@@ -361,7 +361,8 @@ fn an_invariant_that_overlooks_what_it_checks_is_undecided() {
         nodes.forEach((it) => { if (it.decided.has(1)) return false }); return true => 3, within `forEach`
         nodes.forEach((it) => { if (it.decided.has(2)) return false }); return true => 0, passed
         return nodes.filter(Boolean).every((it) => { return it.decided.has(1) }) => 0, passed
-        return JSON.stringify(nodes, (_, it) => (it instanceof Map ? [...it] : it)) !== '' => 0, passed";
+        for (const it of nodes) it.decided.forEach(() => { return false }); return true => 3, within `forEach`
+        console.assert(nodes.length < 3, JSON.stringify(nodes)) => 0, passed";
     for line in table.trim().lines() {
         let (body, outcome) = line.rsplit_once(" => ").unwrap();
         let (exit, words) = outcome.split_once(", ").unwrap();

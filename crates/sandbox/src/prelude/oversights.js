@@ -28,16 +28,11 @@ export function watchCollections() {
   }
 
   const { stringify } = JSON;
-  let hasReplacer = false;
   JSON.stringify = (value, /** @type {any} */ replacer, space) => {
-    hasReplacer = typeof replacer === 'function';
+    // A collection deeper in the value may not matter, as when a message quotes a whole node.
+    if (!replacer) noteItems(value);
     return stringify(value, replacer, space);
   };
-  /** @this {object} */
-  function toJSON() {
-    if (!hasReplacer) noteItems(this);
-    return this;
-  }
 
   // That is `for (… in map)`.
   const ownKeys = () => {
@@ -45,15 +40,14 @@ export function watchCollections() {
     return [];
   };
   for (const { prototype } of [Map, Set]) {
-    Object.defineProperty(prototype, 'toJSON', { value: toJSON });
     Object.setPrototypeOf(prototype, new Proxy(Object.create(Object.getPrototypeOf(prototype)), { ownKeys }));
   }
 }
 
-/** Watches the methods of lists for callbacks that give no result, or whose result gets lost. */
+/** Watches the methods of collections for callbacks that give no result, or whose result gets lost. */
 export function watchCallbacks() {
   const lists = /** @type {Record<string, Function>} */ (/** @type {unknown} */ (Array.prototype));
-  for (const name of ['every', 'filter', 'find', 'some']) {
+  for (const name of ['every', 'filter', 'find', 'findIndex', 'some']) {
     const usual = lists[name];
     lists[name] = function (/** @type {unknown} */ test, /** @type {unknown} */ self) {
       const source = String(test);
@@ -62,11 +56,14 @@ export function watchCallbacks() {
     };
   }
 
-  const { forEach } = lists;
-  lists.forEach = function (/** @type {Function} */ visit, /** @type {unknown} */ self) {
-    if (!String(visit).includes('return false')) return forEach.call(this, visit, self);
-    return forEach.call(this, (/** @type {unknown[]} */ ...item) => {
-      if (visit.apply(self, item) === false) report('lost-false');
-    });
-  };
+  for (const kind of [Array, Map, Set]) {
+    const methods = /** @type {{forEach: Function}} */ (kind.prototype);
+    const { forEach } = methods;
+    methods.forEach = function (/** @type {Function} */ visit, /** @type {unknown} */ self) {
+      if (!String(visit).includes('return false')) return forEach.call(this, visit, self);
+      return forEach.call(this, (/** @type {unknown[]} */ ...item) => {
+        if (visit.apply(self, item) === false) report('lost-false');
+      });
+    };
+  }
 }
