@@ -230,8 +230,9 @@ for (const viewport of [{ width: 375, height: 760 }, { width: 320, height: 640 }
 for (const viewport of [{ width: 1366, height: 768 }, { width: 390, height: 664 }]) {
   test(`long titles stay within their runs at ${viewport.width} × ${viewport.height}`, { viewport }, async ({ open, app }) => {
     const long = 'that goes on and on, as the titles of some lecturers do when they explain a whole run';
-    await open({ hash: `#/text/${encodeURIComponent(`interleave 1; raft; beside raft; first title "A title ${long}"; `
-      + `second title "Another ${long}"; second flaw commit_old_term`)}` });
+    const lines = ['interleave 1', 'raft', 'beside raft', `first title "A title ${long}"`,
+      `second title "Another ${long}"`, 'second flaw commit_old_term'];
+    await open({ hash: `#/text/${encodeURIComponent(lines.join('\n'))}` });
     const heads = await app().locator('.lane').evaluateAll((lanes) => lanes.map((lane) => {
       const parts = [...lane.querySelectorAll('.lane-head > *')].map((part) => part.getBoundingClientRect());
       const name = lane.querySelector('.lane-name');
@@ -241,7 +242,7 @@ for (const viewport of [{ width: 1366, height: 768 }, { width: 390, height: 664 
       };
     }));
     assert.deepEqual(heads, Array(2).fill({ isShortened: true, fits: true }));
-    const rule = await app().locator('.lane-rules').boundingBox();
+    const rule = await app().getByText(/^A rule is off/).filter({ visible: true }).first().boundingBox();
     assert.ok(rule.width > 40 && rule.y + rule.height <= viewport.height, JSON.stringify(rule));
   });
 }
