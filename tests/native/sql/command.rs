@@ -97,5 +97,5 @@ fn a_search_through_one_session_is_undecided() {
     let text =
         "CREATE TABLE t (id INT PRIMARY KEY);\nDELETE FROM t; -- T1\n-- the other\nDELETE FROM t;";
     let (code, words) = sql(text, "postgres --every-order");
-    assert!(code == Some(3) && words.contains("need a second session"), "{words}");
+    assert!(code == Some(3) && words.contains("needs at least two sessions"), "{words}");
 }

@@ -156,7 +156,7 @@ impl Search {
     /// Says how far it has come, what it has found, and in the end what it has ruled out.
     pub fn status(&self) -> String {
         if self.programs.len() < 2 {
-            return "There is nothing to try, because other orders need a second session.".into();
+            return "The search needs at least two sessions.".into();
         }
         let (is_done, percent) = (self.is_done(), (self.progress * 100.0) as u32 + 1);
         let mut text = match self.orders {
