@@ -4,10 +4,11 @@ use crate::syntax::expect::{Op, as_number};
 use interleave_model::view::Value;
 use interleave_sim::session::Session;
 
-/// Returns true if `value op wanted` holds. With `is_set`, the order of the words does not matter.
+/// Returns true if `value op wanted` holds, where `shown` is the value's text. With `is_set`, the order
+/// of the words does not matter.
 pub(super) fn holds(
     session: &dyn Session,
-    (value, is_set): (&Value, bool),
+    (value, shown, is_set): (&Value, &str, bool),
     op: Op,
     wanted: &str,
 ) -> bool {
@@ -18,8 +19,7 @@ pub(super) fn holds(
         return false;
     }
     let same = |shown: &str| if is_set { same_words(shown, wanted) } else { shown == wanted };
-    let shown = value.show(session.names());
-    let is_equal = same(&shown)
+    let is_equal = same(shown)
         || match value {
             Value::Bool(flag) => wanted == flag.to_string(),
             Value::PerNode(entries) if wanted.starts_with(['[', '(']) => {
@@ -28,7 +28,7 @@ pub(super) fn holds(
                 numbers.eq(entries.iter().map(|(_, number)| Some(*number)))
             }
             Value::Node(_) | Value::Nodes(_) | Value::PerNode(_) => {
-                same(&session.cast().retell(&shown))
+                same(&session.cast().retell(shown))
             }
             _ => false,
         };
@@ -37,18 +37,19 @@ pub(super) fn holds(
 
 /// Returns true if two texts differ, but only in case or in what separates their words.
 pub(super) fn look_alike(one: &str, other: &str) -> bool {
-    one != other && joined(one) == joined(other)
+    one != other && joined(one).eq(joined(other))
 }
 
 /// A text in lower case, without the separators after letters. Those between numbers have a meaning.
-fn joined(text: &str) -> Vec<u8> {
-    let mut joined = Vec::new();
-    for byte in text.bytes() {
-        if !b" _-".contains(&byte) || !joined.last().is_some_and(u8::is_ascii_alphabetic) {
-            joined.push(byte.to_ascii_lowercase());
+fn joined(text: &str) -> impl Iterator<Item = u8> {
+    let mut follows_letter = false;
+    text.bytes().filter_map(move |byte| {
+        if follows_letter && matches!(byte, b' ' | b'_' | b'-') {
+            return None;
         }
-    }
-    joined
+        follows_letter = byte.is_ascii_alphabetic();
+        Some(byte.to_ascii_lowercase())
+    })
 }
 
 fn same_words(one: &str, other: &str) -> bool {

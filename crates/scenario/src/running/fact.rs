@@ -175,8 +175,17 @@ impl<'a> Scene<'a> {
         snapshots.iter().try_for_each(|snapshot| judge(snapshot))
     }
 
+    /// Compares a value with that of a fact. The error is the value's text.
+    fn compare(&self, value: &Value, is_set: bool, fact: &FieldFact) -> Judged {
+        let shown = value.show(self.session.names());
+        self.note_spelling(&shown, &fact.value);
+        match holds(self.session, (value, &shown, is_set), fact.op, &fact.value) {
+            true => Ok(()),
+            false => Err(shown),
+        }
+    }
+
     fn judge_field(&self, snapshot: &NodeSnapshot, fact: &FieldFact) -> Judged {
-        let names = self.session.names();
         let Some(field) = snapshot.view.field(&fact.name) else {
             return Err(format!("{} had no field {} then", snapshot.name, fact.name));
         };
@@ -188,11 +197,7 @@ impl<'a> Scene<'a> {
             (value, None) => value.clone(),
             (_, Some(_)) => return Err(format!("{} does not have a value per node", fact.name)),
         };
-        let shown = value.show(names);
-        self.note_spelling(&shown, &fact.value);
-        if holds(self.session, (&value, false), fact.op, &fact.value) {
-            return Ok(());
-        }
+        let Err(shown) = self.compare(&value, false, fact) else { return Ok(()) };
         Err(format!("{}.{} was {shown}", snapshot.name, fact.name))
     }
 
@@ -219,11 +224,7 @@ impl<'a> Scene<'a> {
         let names = self.session.names();
         self.looks.set(self.looks.get() + u64::from(names.servers));
         let Solution { value, is_set, explanation } = answer(self.session, question)?;
-        let shown = value.show(names);
-        self.note_spelling(&shown, &fact.value);
-        if holds(self.session, (&value, is_set), fact.op, &fact.value) {
-            return Ok(());
-        }
+        let Err(shown) = self.compare(&value, is_set, fact) else { return Ok(()) };
         match explanation.trim_end_matches('.') {
             same if same == shown => Err(format!("the answer was {shown}")),
             explanation => Err(format!("the answer was {shown}. {explanation}")),
