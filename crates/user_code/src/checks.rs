@@ -41,7 +41,7 @@ const ONLY_LATE: Doubt = Doubt::Unproven(
     "a read misses an old update, which the network or a recent action may only have delayed",
 );
 const CUT_OFF: Doubt =
-    Doubt::Unmeasured("a read misses an old update while a node is down or a link is cut");
+    Doubt::Unmeasured("a read misses an old update while a node is down, paused or cut off");
 const NO_REQUEST: Doubt = Doubt::Unmeasured("no client has made a request");
 const NO_DUTY: Doubt = Doubt::Unmeasured("no request has ended that its node had to answer");
 const FEW_CALLS: Doubt =

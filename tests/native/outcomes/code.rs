@@ -307,11 +307,11 @@ fn a_late_action_lets_no_lost_update_pass() {
     }
 
     // A run may show a stale read during a fault, but that does not prove that nothing is lost.
-    for fault in ["at 4s crash n3", "at 4s cut n3 > n1"] {
+    for fault in ["at 4s crash n3", "at 4s pause n3", "at 4s cut n3 > n1"] {
         let lines = format!("own_set; at 0.1s c1 add 1; at 3.5s c1 read; {fault}; at 9s c2 read");
         expect("check -", &scenario(&lines, alone), HOLDS, "passed");
         let lines = format!("{lines}; expect always nothing_lost");
-        expect("check -", &scenario(&lines, alone), UNDECIDED, "a node is down or a link is cut");
+        expect("check -", &scenario(&lines, alone), UNDECIDED, "a node is down, paused or cut off");
     }
 }
 
@@ -373,4 +373,10 @@ fn an_invariant_that_overlooks_what_it_checks_is_undecided() {
         let text = scenario("own_echo nodes=2; at 0.1s c1 echo a", &code);
         expect("check -", &text, exit.parse().unwrap(), words);
     }
+}
+
+#[test]
+fn a_field_of_own_code_is_refused_with_advice() {
+    let text = scenario("own_echo; expect never n1.count = 1", ECHO);
+    expect("check -", &text, 2, "nodes have no field `count`; expected another kind of fact");
 }

@@ -181,6 +181,9 @@ fn check_field(
     });
     let (column, length) = (places.next_back().unwrap_or(1), fact.name.chars().count() as u32);
     let fault = Diagnostic::new(expect.line, column, length, message);
+    if fields.is_empty() {
+        return Some(fault.expected("another kind of fact"));
+    }
     Some(fault.expected(one_of(&fields)).nearest(&fact.name, &fields))
 }
 
