@@ -121,7 +121,7 @@ impl Reader {
             }
         };
         for expect in &self.expects {
-            if let Some(fault) = check_field(expect, &*session, self.is_composed, lines) {
+            if let Some(fault) = check_field(expect, entry, &*session, self.is_composed, lines) {
                 self.faults.push(*fault);
             }
         }
@@ -150,6 +150,7 @@ fn expected_at(what: &Expectation) -> Option<Time> {
 
 fn check_field(
     expect: &Expect,
+    entry: &Entry,
     session: &dyn Session,
     is_composed: bool,
     lines: &[Lexed<'_>],
@@ -180,10 +181,12 @@ fn check_field(
             .then(|| token.column + target.chars().count() as u32 + 1)
     });
     let (column, length) = (places.next_back().unwrap_or(1), fact.name.chars().count() as u32);
-    let fault = Diagnostic::new(expect.line, column, length, message);
-    if fields.is_empty() {
-        return Some(fault.expected("another kind of fact"));
+    if entry.runs_code() {
+        let message = "`expect` cannot read the values of `node.show`";
+        let fault = Diagnostic::new(expect.line, column, length, message);
+        return Some(fault.expected("a `node.invariant` in place of this line"));
     }
+    let fault = Diagnostic::new(expect.line, column, length, message);
     Some(fault.expected(one_of(&fields)).nearest(&fact.name, &fields))
 }
 
