@@ -21,7 +21,6 @@ const PRELUDE: &[(&str, &str)] = &[
     ("losses.js", include_str!("prelude/losses.js")),
     ("values.js", include_str!("prelude/values.js")),
     ("evidence.js", include_str!("prelude/evidence.js")),
-    ("oversights.js", include_str!("prelude/oversights.js")),
     ("clone.js", include_str!("prelude/clone.js")),
     ("time.js", include_str!("prelude/time.js")),
     ("random.js", include_str!("prelude/random.js")),
@@ -33,6 +32,7 @@ const PRELUDE: &[(&str, &str)] = &[
     ("changes.js", include_str!("prelude/changes.js")),
     ("invariants.js", include_str!("prelude/invariants.js")),
     ("observer.js", include_str!("prelude/observer.js")),
+    ("oversights.js", include_str!("prelude/oversights.js")),
     ("main.js", include_str!("prelude/main.js")),
 ];
 

@@ -100,9 +100,9 @@ pub enum Evidence {
     Decided,
     /// It has returned 0, NaN, null or an empty text.
     Vague,
-    /// An invariant has read a `Map` or `Set` like a plain object, which finds no items.
+    /// It has read a `Map` or `Set` like a plain object, which finds no items.
     OverlookedItems,
-    /// An invariant has tested the items of a list with a callback that has no `return`.
+    /// It has tested the items of a list with a callback that has no `return`.
     NoReturn,
     /// A callback of `forEach` has returned `false`, which nothing receives.
     LostFalse,

@@ -114,16 +114,18 @@ impl Invariants {
                     }
                 }
                 Evidence::Vague => doubts.raise(Doubt::Vague(invariant(name))),
-                Evidence::OverlookedItems => doubts.raise(Doubt::Lasting(
-                    "an invariant finds nothing in a Map or Set, because it uses `for…in`, \
-                     `JSON.stringify` or a function such as `Object.keys`",
+                Evidence::OverlookedItems => doubts.raise(Doubt::Oversight(
+                    invariant(name),
+                    "reads a Map or Set with `for…in`, `JSON.stringify` or a function such as \
+                     `Object.keys`, which find nothing in it; write `[...map]` to get its items",
                 )),
-                Evidence::NoReturn => doubts.raise(Doubt::Lasting(
-                    "an invariant calls a method such as `filter` or `some` with a function that has no \
-                     `return`",
+                Evidence::NoReturn => doubts.raise(Doubt::Oversight(
+                    invariant(name),
+                    "calls a method such as `filter` or `some` with a function that has no `return`",
                 )),
-                Evidence::LostFalse => doubts.raise(Doubt::Lasting(
-                    "an invariant returns `false` within `forEach`, which ignores it",
+                Evidence::LostFalse => doubts.raise(Doubt::Oversight(
+                    invariant(name),
+                    "returns `false` within `forEach`, which ignores it",
                 )),
                 Evidence::Shown { is_within } => doubts.dispel(unshown(is_within, name)),
                 // A name that no invariant spells out is data, such as the id in `votes[id]`.

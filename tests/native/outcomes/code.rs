@@ -242,6 +242,15 @@ fn a_task_needs_the_fields_of_its_invariants_and_its_author_hears_of_a_silent_on
     assert!(finish(task(&sound).refute(&own)).unwrap().expect("no solution").is_undecided);
     assert_eq!(finish(task(&sound).refute_result(&own)), Ok(None));
 
+    let own = own.replace("() => {}", "() => Object.keys(new Set([1])).length === 0");
+    assert!(finish(task(&sound).refute(&own)).unwrap().expect("no solution").is_undecided);
+    assert_eq!(finish(task(&sound).refute_result(&own)), Ok(None));
+
+    // A Set does not hide its items from the invariant of a task.
+    let by_keys = task(&lesson("nodes.every((it) => Object.keys(it.count).length === 0)"));
+    let hidden = format!("node.show({{ count: new Set([1]) }}); {ECHO}");
+    assert!(finish(by_keys.refute_result(&hidden)).unwrap().is_some());
+
     let silent = lesson("{ if (nodes.some((it) => it.count === 2)) return false; }");
     expect("check -", &silent, UNDECIDED, "has not returned true or false");
     let task = task(&silent);
@@ -356,13 +365,15 @@ fn an_invariant_that_overlooks_what_it_checks_is_undecided() {
         return nodes.every((it) => it.decided.get(1) === 'n1') => 1, invariants is violated
         return nodes.every((it) => Object.values(it.decided).every((by) => by === 'n1')) => 3, Map or Set
         for (const it of nodes) for (const slot in it.decided) return false; return true => 3, Map or Set
-        return new Set(nodes.map((it) => JSON.stringify(it.decided))).size < 2 => 3, Map or Set
+        return new Set(nodes.map((it) => JSON.stringify(it.decided))).size < 2 => 3, “agreed” reads a Map or Set
+        return new Set(nodes.map(({ id, ...state }) => JSON.stringify(state))).size < 2 => 3, Map or Set
+        return new Set(nodes.map((it) => JSON.stringify([...it.decided]))).size < 2 => 1, is violated
         return nodes.filter((it) => { it.decided.has(1) }).length < 2 => 3, has no `return`
         nodes.forEach((it) => { if (it.decided.has(1)) return false }); return true => 3, within `forEach`
         nodes.forEach((it) => { if (it.decided.has(2)) return false }); return true => 0, passed
         return nodes.filter(Boolean).every((it) => { return it.decided.has(1) }) => 0, passed
         for (const it of nodes) it.decided.forEach(() => { return false }); return true => 3, within `forEach`
-        console.assert(nodes.length < 3, JSON.stringify(nodes)) => 0, passed";
+        console.assert(nodes.length < 3, nodes) => 0, passed";
     for line in table.trim().lines() {
         let (body, outcome) = line.rsplit_once(" => ").unwrap();
         let (exit, words) = outcome.split_once(", ").unwrap();
@@ -378,5 +389,10 @@ fn an_invariant_that_overlooks_what_it_checks_is_undecided() {
 #[test]
 fn a_field_of_own_code_is_refused_with_advice() {
     let text = scenario("own_echo; expect never n1.count = 1", ECHO);
-    expect("check -", &text, 2, "nodes have no field `count`; expected another kind of fact");
+    expect(
+        "check -",
+        &text,
+        2,
+        "cannot read the values of `node.show`; expected a `node.invariant`",
+    );
 }

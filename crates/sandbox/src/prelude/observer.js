@@ -9,7 +9,7 @@ import { titleOf } from './invariants.js';
 import { self } from './messages.js';
 import { checkCondition } from './slips.js';
 
-/** @type {{name: string, check: import('./invariants.js').Invariant, memory: object, hasDecided: boolean, isVague?: boolean}[]} */
+/** @type {{name: string, check: import('./invariants.js').Invariant, memory: object, hasDecided: boolean}[]} */
 const invariants = [];
 /** @type {Map<string, any[]>} For each node the mirror of its values, if it has any. */
 const mirrors = new Map();
@@ -17,6 +17,8 @@ const mirrors = new Map();
 let current = '';
 /** Whether it has called `console.assert` in this check. */
 let hasAsserted = false;
+/** @type {Set<string>} The slips that the host has been told of, each with the name of its invariant. */
+const slips = new Set();
 
 /** @type {typeof import('./invariants.js').invariant} */
 export function keep(name, check) {
@@ -67,7 +69,7 @@ function checkAll() {
       const result = check(nodes, memory);
       if (!invariant.hasDecided && hasNodes && (hasAsserted || result === true)) noteDecision(invariant);
       if (result === false) emit('assert', name, '');
-      if (result === 0 || result === null || result === '' || Number.isNaN(result)) noteVagueness(invariant);
+      if (result === 0 || result === null || result === '' || Number.isNaN(result)) noteSlip('vague');
       if (result && result !== true) stop(`“${name}” must return true, false or nothing, but returns ${inspect(result, 80, 1)}`);
     } catch (error) {
       const hint = error instanceof ReferenceError ? '; an invariant sees only its arguments, so show that value' : '';
@@ -83,10 +85,11 @@ function noteDecision(invariant) {
   if (namesakes.every((it) => it.hasDecided)) emit('evidence', 'decided', invariant.name);
 }
 
-/** @param {(typeof invariants)[number]} invariant Its result may mean `false`, or that there was nothing to check. */
-function noteVagueness(invariant) {
-  if (!invariant.isVague) emit('evidence', 'vague', invariant.name);
-  invariant.isVague = true;
+/** @param {'vague' | 'overlooked-items' | 'no-return' | 'lost-false'} kind What the current invariant has done. */
+export function noteSlip(kind) {
+  if (!current || slips.has(kind + current)) return;
+  slips.add(kind + current);
+  emit('evidence', kind, current);
 }
 
 /** @type {(holds: unknown, ...values: unknown[]) => void} */

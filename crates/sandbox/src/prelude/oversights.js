@@ -1,20 +1,11 @@
 // Tells the host when an invariant overlooks what it is meant to check, because a built-in silently
 // ignores the items of a collection or the result of a callback.
 
-import { emit } from './host.js';
-
-/** @type {Set<string>} */
-const reported = new Set();
-
-/** @param {'overlooked-items' | 'no-return' | 'lost-false'} kind */
-function report(kind) {
-  if (!reported.has(kind)) emit('evidence', kind, '');
-  reported.add(kind);
-}
+import { noteSlip } from './observer.js';
 
 /** @param {unknown} value It is being read like a plain object. */
 function noteItems(value) {
-  if ((value instanceof Map || value instanceof Set) && value.size > 0) report('overlooked-items');
+  if ((value instanceof Map || value instanceof Set) && value.size > 0) noteSlip('overlooked-items');
 }
 
 /** Watches the ways to read an object that find nothing in a Map or Set. */
@@ -28,18 +19,24 @@ export function watchCollections() {
   }
 
   const { stringify } = JSON;
+  let hasReplacer = false;
   JSON.stringify = (value, /** @type {any} */ replacer, space) => {
-    // A collection deeper in the value may not matter, as when a message quotes a whole node.
-    if (!replacer) noteItems(value);
+    hasReplacer = typeof replacer === 'function';
     return stringify(value, replacer, space);
   };
+  /** @this {object} */
+  function toJSON() {
+    if (!hasReplacer) noteItems(this);
+    return this;
+  }
 
   // That is `for (… in map)`.
   const ownKeys = () => {
-    report('overlooked-items');
+    noteSlip('overlooked-items');
     return [];
   };
   for (const { prototype } of [Map, Set]) {
+    Object.defineProperty(prototype, 'toJSON', { value: toJSON });
     Object.setPrototypeOf(prototype, new Proxy(Object.create(Object.getPrototypeOf(prototype)), { ownKeys }));
   }
 }
@@ -51,7 +48,7 @@ export function watchCallbacks() {
     const usual = lists[name];
     lists[name] = function (/** @type {unknown} */ test, /** @type {unknown} */ self) {
       const source = String(test);
-      if (source.endsWith('}') && !source.includes('return') && !source.includes('[native code]')) report('no-return');
+      if (source.endsWith('}') && !source.includes('return') && !source.includes('[native code]')) noteSlip('no-return');
       return usual.call(this, test, self);
     };
   }
@@ -62,7 +59,7 @@ export function watchCallbacks() {
     methods.forEach = function (/** @type {Function} */ visit, /** @type {unknown} */ self) {
       if (!String(visit).includes('return false')) return forEach.call(this, visit, self);
       return forEach.call(this, (/** @type {unknown[]} */ ...item) => {
-        if (visit.apply(self, item) === false) report('lost-false');
+        if (visit.apply(self, item) === false) noteSlip('lost-false');
       });
     };
   }

@@ -21,6 +21,8 @@ pub enum Doubt {
     Silent(Invariant),
     /// This invariant has returned something that may or may not mean `false`.
     Vague(Invariant),
+    /// This invariant has missed a part of what it checks. The text says how, and follows its name.
+    Oversight(Invariant, &'static str),
     /// There was no occasion to test the property. Many scenarios give none, so this matters only to
     /// one that expects the property, and to a test that makes its own requests.
     Untested(&'static str),
@@ -109,6 +111,9 @@ impl fmt::Display for Doubt {
                 "the invariant “{name}” has not returned true or false, and has not given \
                  `console.assert` a condition"
             ),
+            Doubt::Oversight(Invariant { name, .. }, how) => {
+                write!(f, "the invariant “{name}” {how}")
+            }
             Doubt::Vague(Invariant { name, .. }) => write!(
                 f,
                 "the invariant “{name}” has returned 0, NaN, null or an empty string instead of true or \

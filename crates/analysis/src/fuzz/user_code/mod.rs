@@ -67,7 +67,8 @@ pub enum Rigour {
     Full,
     /// All but a given invariant that never decides, which only the author of a task can mend.
     Task,
-    /// All but any invariant that never decides, as a result that was handed in may have one.
+    /// All but any invariant that never decides and the oversights of the code's own invariants, as a
+    /// result that was handed in may have those.
     Result,
     /// None: the task was published when a test without a violation always passed.
     Lenient,
@@ -77,6 +78,7 @@ impl Rigour {
     fn minds(self, doubt: &Doubt) -> bool {
         match (self, doubt) {
             (Rigour::Task, Doubt::Silent(it) | Doubt::Vague(it)) => !it.is_given,
+            (Rigour::Result, Doubt::Oversight(it, _)) => it.is_given,
             (Rigour::Lenient, _)
             | (Rigour::Result, Doubt::Silent(_) | Doubt::Vague(_))
             | (_, Doubt::Unmeasured(_)) => false,

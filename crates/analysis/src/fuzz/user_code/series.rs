@@ -106,7 +106,8 @@ impl Tried {
     fn new(scenario: Scenario, played: Played) -> Tried {
         let (events, effort) = (played.session.step_count(), played.effort());
         let doubts = played.doubts.clone();
-        let undecided = doubts.remaining().any(|doubt| matches!(doubt, Doubt::Lasting(_))).into();
+        let lasts = |doubt: &Doubt| matches!(doubt, Doubt::Lasting(_) | Doubt::Oversight(..));
+        let undecided = doubts.remaining().any(lasts).into();
         Tried { events, effort, undecided, doubts, scenario, played }
     }
 }
