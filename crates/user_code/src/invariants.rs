@@ -117,7 +117,8 @@ impl Invariants {
                 Evidence::OverlookedItems => doubts.raise(Doubt::Oversight(
                     invariant(name),
                     "reads a Map or Set with `for…in`, `JSON.stringify` or a function such as \
-                     `Object.keys`, which find nothing in it; write `[...map]` to get its items",
+                     `Object.keys`, which find nothing in it; turn each such collection into an array, \
+                     as in `[...map]`",
                 )),
                 Evidence::NoReturn => doubts.raise(Doubt::Oversight(
                     invariant(name),

@@ -368,6 +368,8 @@ fn an_invariant_that_overlooks_what_it_checks_is_undecided() {
         return new Set(nodes.map((it) => JSON.stringify(it.decided))).size < 2 => 3, “agreed” reads a Map or Set
         return new Set(nodes.map(({ id, ...state }) => JSON.stringify(state))).size < 2 => 3, Map or Set
         return new Set(nodes.map((it) => JSON.stringify([...it.decided]))).size < 2 => 1, is violated
+        return new Set(nodes.map((it) => JSON.stringify(it.decided, (_, value) => value))).size < 2 => 3, Map or Set
+        return nodes.every((it) => JSON.stringify([1, it.decided], (key, value) => key && JSON.stringify(key) === '\"1\"' ? [...value] : value).includes('n')) => 0, passed
         return nodes.filter((it) => { it.decided.has(1) }).length < 2 => 3, has no `return`
         nodes.forEach((it) => { if (it.decided.has(1)) return false }); return true => 3, within `forEach`
         nodes.forEach((it) => { if (it.decided.has(2)) return false }); return true => 0, passed

@@ -8,6 +8,19 @@ function noteItems(value) {
   if ((value instanceof Map || value instanceof Set) && value.size > 0) noteSlip('overlooked-items');
 }
 
+/**
+ * Notices a collection that a replacer of `JSON.stringify` leaves as it is.
+ * @param {Function} replacer
+ * @returns {(this: unknown, key: string, value: unknown) => unknown}
+ */
+function watched(replacer) {
+  return function (key, value) {
+    const replaced = replacer.call(this, key, value);
+    noteItems(replaced);
+    return replaced;
+  };
+}
+
 /** Watches the ways to read an object that find nothing in a Map or Set. */
 export function watchCollections() {
   for (const name of /** @type {const} */ (['keys', 'values', 'entries'])) {
@@ -21,8 +34,14 @@ export function watchCollections() {
   const { stringify } = JSON;
   let hasReplacer = false;
   JSON.stringify = (value, /** @type {any} */ replacer, space) => {
+    // A replacer may call this function too.
+    const outer = hasReplacer;
     hasReplacer = typeof replacer === 'function';
-    return stringify(value, replacer, space);
+    try {
+      return stringify(value, hasReplacer ? watched(replacer) : replacer, space);
+    } finally {
+      hasReplacer = outer;
+    }
   };
   /** @this {object} */
   function toJSON() {
