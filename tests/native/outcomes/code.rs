@@ -249,7 +249,8 @@ fn a_task_needs_the_fields_of_its_invariants_and_its_author_hears_of_a_silent_on
     // A Set does not hide its items from the invariant of a task.
     let by_keys = task(&lesson("nodes.every((it) => Object.keys(it.count).length === 0)"));
     let hidden = format!("node.show({{ count: new Set([1]) }}); {ECHO}");
-    assert!(finish(by_keys.refute_result(&hidden)).unwrap().is_some());
+    let refutation = finish(by_keys.refute_result(&hidden)).unwrap().expect("no solution");
+    assert!(refutation.is_undecided && refutation.why.contains("Map or Set"), "{refutation:?}");
 
     let silent = lesson("{ if (nodes.some((it) => it.count === 2)) return false; }");
     expect("check -", &silent, UNDECIDED, "has not returned true or false");
@@ -386,6 +387,15 @@ fn an_invariant_that_overlooks_what_it_checks_is_undecided() {
         let text = scenario("own_echo nodes=2; at 0.1s c1 echo a", &code);
         expect("check -", &text, exit.parse().unwrap(), words);
     }
+}
+
+#[test]
+fn an_oversight_at_the_top_level_of_given_invariants_is_undecided() {
+    let lines = "own_echo; at 0.1s c1 echo a; \
+        invariant | const ids = ['n1'].filter((id) => { id !== 'n3' }); \
+        invariant | node.invariant('none', () => ids.length === 0)";
+    let text = scenario(lines, &format!("node.show({{ count: 1 }}); {ECHO}"));
+    expect("check -", &text, UNDECIDED, "has no `return`");
 }
 
 #[test]

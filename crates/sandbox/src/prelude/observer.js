@@ -87,9 +87,9 @@ function noteDecision(invariant) {
 
 /** @param {'vague' | 'overlooked-items' | 'no-return' | 'lost-false'} kind What the current invariant has done. */
 export function noteSlip(kind) {
-  if (!current || slips.has(kind + current)) return;
+  if (slips.has(kind + current)) return;
   slips.add(kind + current);
-  emit('evidence', kind, current);
+  emit('evidence', kind, current || '(top level)');
 }
 
 /** @type {(holds: unknown, ...values: unknown[]) => void} */
