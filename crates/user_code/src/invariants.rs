@@ -117,8 +117,8 @@ impl Invariants {
                 Evidence::OverlookedItems => doubts.raise(Doubt::Oversight(
                     invariant(name),
                     "reads a Map or Set with `for…in`, `JSON.stringify` or a function such as \
-                     `Object.keys`, which find nothing in it; turn each such collection into an array, \
-                     as in `[...map]`",
+                     `Object.keys`, which find nothing in it; loop with `for…of`, or turn each such \
+                     collection into an array, as in `[...map]`",
                 )),
                 Evidence::NoReturn => doubts.raise(Doubt::Oversight(
                     invariant(name),
@@ -126,7 +126,7 @@ impl Invariants {
                 )),
                 Evidence::LostFalse => doubts.raise(Doubt::Oversight(
                     invariant(name),
-                    "returns `false` within `forEach`, which ignores it",
+                    "returns `false` within `forEach`, which ignores it; use `for…of` instead",
                 )),
                 Evidence::Shown { is_within } => doubts.dispel(unshown(is_within, name)),
                 // A name that no invariant spells out is data, such as the id in `votes[id]`.

@@ -395,7 +395,7 @@ fn an_oversight_at_the_top_level_of_given_invariants_is_undecided() {
         invariant | const ids = ['n1'].filter((id) => { id !== 'n3' }); \
         invariant | node.invariant('none', () => ids.length === 0)";
     let text = scenario(lines, &format!("node.show({{ count: 1 }}); {ECHO}"));
-    expect("check -", &text, UNDECIDED, "has no `return`");
+    expect("check -", &text, UNDECIDED, "the top level of the `invariant |` lines calls a method");
 }
 
 #[test]

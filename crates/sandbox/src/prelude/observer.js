@@ -13,7 +13,7 @@ import { checkCondition } from './slips.js';
 const invariants = [];
 /** @type {Map<string, any[]>} For each node the mirror of its values, if it has any. */
 const mirrors = new Map();
-/** The name of the invariant that is being checked. */
+/** The name of the invariant that is being checked. Empty at the top level. */
 let current = '';
 /** Whether it has called `console.assert` in this check. */
 let hasAsserted = false;
@@ -89,7 +89,7 @@ function noteDecision(invariant) {
 export function noteSlip(kind) {
   if (slips.has(kind + current)) return;
   slips.add(kind + current);
-  emit('evidence', kind, current || '(top level)');
+  emit('evidence', kind, current);
 }
 
 /** @type {(holds: unknown, ...values: unknown[]) => void} */

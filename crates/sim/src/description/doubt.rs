@@ -35,7 +35,7 @@ pub enum Doubt {
 pub struct Invariant {
     /// True if the scenario gives it. Otherwise the nodes' code declares it.
     pub is_given: bool,
-    /// Its name.
+    /// Its name. Empty for the code around the given invariants.
     pub name: Rc<str>,
 }
 
@@ -111,6 +111,9 @@ impl fmt::Display for Doubt {
                 "the invariant “{name}” has not returned true or false, and has not given \
                  `console.assert` a condition"
             ),
+            Doubt::Oversight(Invariant { name, .. }, how) if name.is_empty() => {
+                write!(f, "the top level of the `invariant |` lines {how}")
+            }
             Doubt::Oversight(Invariant { name, .. }, how) => {
                 write!(f, "the invariant “{name}” {how}")
             }
