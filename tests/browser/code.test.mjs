@@ -51,6 +51,9 @@ test('an undecided run or test does not look like a pass', async ({ open, app })
 node.show({ role: 'leader' });
 node.invariant('no leader', (nodes) => nodes.every((it) => it.rol !== 'leader'));`);
   await verdict(app, /stage is undecided, because an invariant reads rol/);
+  await tab(app, 'Properties').click();
+  assert.doesNotMatch(await app().locator('[data-property=invariants]').textContent(), /`/);
+  await tab(app, 'Code').click();
   await button(app, 'Try to break it').click();
   // All 300 runs come first.
   await app().locator('#code-verdict', { hasText: 'The test is undecided' }).waitFor({ timeout: 240_000 });

@@ -9,6 +9,7 @@ use crate::sim::full_verdict::FullVerdict;
 use crate::sim::info::PropertyKind;
 use crate::sim::verdict::Finding;
 use crate::ui::components::button::SmallButton;
+use crate::ui::components::code::with_code;
 use crate::ui::components::find_button::find_button;
 use crate::ui::expectations::{Expectation, Status, use_expectations};
 use crate::ui::state::store::{Command, Store, View, use_store};
@@ -115,11 +116,11 @@ fn property(store: &Store, view: &Scene, verdict: &FullVerdict) -> Html {
                     <span class="title">{property.title}</span>
                     <span class="state">{state}</span>
                     if let Some(because) = doubt.as_deref().or(verdict.waiver) {
-                        <small class="waiver">{format!("{lead} {}.", because.replace('`', ""))}</small>
+                        <small class="waiver">{with_code(&format!("{lead} {because}."))}</small>
                     }
                 </summary>
-                <p>{property.statement}</p>
-                <p class="source">{property.source}</p>
+                <p>{with_code(property.statement)}</p>
+                <p class="source">{with_code(property.source)}</p>
                 if let Some(finding) = verdict.finding.as_ref().or(verdict.breach.as_ref()) {
                     {reason(store, view, finding)}
                 }
