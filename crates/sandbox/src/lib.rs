@@ -42,4 +42,6 @@ pub use limits::FUEL_PER_EVENT;
 pub use process::Process;
 pub use program::Program;
 pub use quickjs::availability;
-pub use turn::{Boot, Clocks, Effect, Evidence, Fault, Input, News, Observation, Shown, Turn};
+pub use turn::{
+    Boot, Clocks, Effect, Evidence, Fault, Input, News, Observation, Shown, Slip, Turn,
+};

@@ -91,7 +91,7 @@ pub enum Observation {
     Evidence(Evidence, Rc<str>),
 }
 
-/// Whether invariants check anything. An observer reports each fact once.
+/// Whether invariants check anything. An observer reports each fact once, except `Lacked`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Evidence {
     /// The invariant exists.
@@ -100,16 +100,25 @@ pub enum Evidence {
     Decided,
     /// It has returned 0, NaN, null or an empty text.
     Vague,
+    /// It has overlooked a part of what it checks.
+    Slip(Slip),
+    /// An invariant has read a field that is missing: of a node, or within its values.
+    Missed { is_within: bool },
+    /// A node has shown that field.
+    Shown { is_within: bool },
+    /// The check that fails next has read this field, which no node has shown so far.
+    Lacked { is_within: bool },
+}
+
+/// A mistake in an invariant that JavaScript accepts silently.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Slip {
     /// It has read a `Map` or `Set` like a plain object, which finds no items.
     OverlookedItems,
     /// It has tested the items of a list with a callback that has no `return`.
     NoReturn,
     /// A callback of `forEach` has returned `false`, which nothing receives.
     LostFalse,
-    /// An invariant has read a field that is missing: of a node, or within its values.
-    Missed { is_within: bool },
-    /// A node has shown that field.
-    Shown { is_within: bool },
 }
 
 /// Why a process has stopped for good. Lines and columns count from 1.

@@ -12,7 +12,7 @@ use super::limits::{
     EFFECTS_PER_EVENT, JSON_BYTES, KIB, LABEL_CHARS, LOGS_PER_EVENT, MIB, SHOWN_ITEMS, TEXT_CHARS,
 };
 use super::program::{Program, Role};
-use super::turn::{Boot, Clocks, Effect, Evidence, Fault, Input, News, Observation, Shown};
+use super::turn::{Boot, Clocks, Effect, Evidence, Fault, Input, News, Observation, Shown, Slip};
 
 /// Of a longer record, this much shows that one of its fields is too long.
 pub const RECORD_BYTES: usize = MIB + KIB;
@@ -105,7 +105,8 @@ impl Output {
                 self.shown.push((cut(second, LABEL_CHARS), value));
                 return Ok(());
             }
-            "assert" if self.has_failed_assertion => return Ok(()),
+            // Only a node's first failure counts, but each invariant reports its own.
+            "assert" if self.has_failed_assertion && first.is_empty() => return Ok(()),
             "assert" => {
                 self.has_failed_assertion = true;
                 let (invariant, text) = (cut(first, LABEL_CHARS), cut(second, TEXT_CHARS));
@@ -122,10 +123,11 @@ impl Output {
                     Some("declared") => Evidence::Declared,
                     Some("decided") => Evidence::Decided,
                     Some("vague") => Evidence::Vague,
-                    Some("overlooked-items") => Evidence::OverlookedItems,
-                    Some("no-return") => Evidence::NoReturn,
-                    Some("lost-false") => Evidence::LostFalse,
+                    Some("overlooked-items") => Evidence::Slip(Slip::OverlookedItems),
+                    Some("no-return") => Evidence::Slip(Slip::NoReturn),
+                    Some("lost-false") => Evidence::Slip(Slip::LostFalse),
                     Some("missed") => Evidence::Missed { is_within },
+                    Some("lacked") => Evidence::Lacked { is_within },
                     Some("shown") => Evidence::Shown { is_within },
                     _ => return Err(tampered()),
                 };

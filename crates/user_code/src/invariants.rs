@@ -16,7 +16,7 @@ use super::node::{Report, State};
 use super::tables::{InvariantsOf, Property, SENTENCE_MAX};
 use interleave_model::types::{NodeId, NodeNames, Time};
 use interleave_sandbox::{
-    Boot, Clocks, Effect, Evidence, Fault, News, Observation, Process, Program, Turn,
+    Boot, Clocks, Effect, Evidence, Fault, News, Observation, Process, Program, Slip, Turn,
 };
 use interleave_sim::doubt::{Doubt, Doubts, Invariant};
 use interleave_sim::verdict::Verdicts;
@@ -54,6 +54,10 @@ pub struct Invariants {
     listed: u64,
     /// What the observer has reported in this event.
     evidence: Vec<(Evidence, Rc<str>)>,
+    /// The slips so far, each with the name of its invariant.
+    slips: Vec<(Rc<str>, Slip)>,
+    /// The first failure for which the invariant itself may be to blame.
+    unfounded: Option<Rc<str>>,
     budget: Budget,
     effort: u64,
     /// Only the first finding counts, so checking ends there.
@@ -103,8 +107,7 @@ impl Invariants {
             false => Doubt::Unshown(name),
         };
         for (evidence, name) in std::mem::take(&mut self.evidence) {
-            let invariant =
-                |name| Invariant { is_given: self.known.iter().all(|[own, _]| *own != name), name };
+            let invariant = |name| self.invariant(name);
             match evidence {
                 Evidence::Declared => doubts.raise(Doubt::Silent(invariant(name))),
                 Evidence::Decided => {
@@ -114,26 +117,29 @@ impl Invariants {
                     }
                 }
                 Evidence::Vague => doubts.raise(Doubt::Vague(invariant(name))),
-                Evidence::OverlookedItems => doubts.raise(Doubt::Oversight(
-                    invariant(name),
-                    "reads a Map or Set with `for…in`, `JSON.stringify` or a function such as \
-                     `Object.keys`, which find nothing in it; loop with `for…of`, or turn each such \
-                     collection into an array, as in `[...map]`",
-                )),
-                Evidence::NoReturn => doubts.raise(Doubt::Oversight(
-                    invariant(name),
-                    "calls a method such as `filter` or `some` with a function that has no `return`",
-                )),
-                Evidence::LostFalse => doubts.raise(Doubt::Oversight(
-                    invariant(name),
-                    "returns `false` within `forEach`, which ignores it; use `for…of` instead",
-                )),
+                Evidence::Slip(slip) => doubts.raise(oversight(invariant(name), slip)),
+                Evidence::Lacked { .. } => {}
                 Evidence::Shown { is_within } => doubts.dispel(unshown(is_within, name)),
                 // A name that no invariant spells out is data, such as the id in `votes[id]`.
                 Evidence::Missed { .. } if !self.spells(at, &name) => {}
                 Evidence::Missed { is_within } => doubts.raise(unshown(is_within, name)),
             }
         }
+        if let Some(why) = &self.unfounded {
+            doubts.raise(Doubt::Unfounded(why.clone()));
+        }
+    }
+
+    fn invariant(&self, name: Rc<str>) -> Invariant {
+        Invariant { is_given: self.known.iter().all(|[own, _]| *own != name), name }
+    }
+
+    /// Describes a slip that may have misled an invariant: its own, or one in the code around it.
+    fn slip_of(&self, name: &Rc<str>) -> Option<String> {
+        let is_given = self.invariant(name.clone()).is_given;
+        let (by, slip) =
+            self.slips.iter().find(|(by, _)| by == name || is_given && by.is_empty())?;
+        Some(oversight(self.invariant(by.clone()), *slip).to_string())
     }
 
     /// Returns true if the source of the invariants has a word.
@@ -217,14 +223,33 @@ impl Invariants {
 
     fn judge(&mut self, at: Occasion<'_>, turn: &Turn) -> Result<(), End> {
         self.effort += effort_of(turn);
+        let mut lacked = None;
         for effect in &turn.effects {
             match effect {
                 Effect::Observed(Observation::Assertion { invariant, text, line }) => {
                     let how =
                         if text.is_empty() { at.in_observer(*line) } else { after_colon(text) };
-                    return Err(End::Broken(format!("the invariant “{invariant}” is broken{how}")));
+                    let subject = format!("the invariant “{invariant}”");
+                    let lack = lacked.take().map(|field| {
+                        format!(
+                            "{subject} reads `{field}` before any node has shown it, and fails{how}"
+                        )
+                    });
+                    let Some(why) = self.slip_of(invariant).or(lack) else {
+                        return Err(End::Broken(format!("{subject} is broken{how}")));
+                    };
+                    self.unfounded.get_or_insert_with(|| why.into());
                 }
                 Effect::Observed(Observation::Evidence(evidence, name)) => {
+                    match *evidence {
+                        Evidence::Slip(slip) => self.slips.push((name.clone(), slip)),
+                        Evidence::Lacked { is_within }
+                            if lacked.is_none() && self.spells(at, name) =>
+                        {
+                            lacked = Some(format!("{}{name}", if is_within { "." } else { "" }));
+                        }
+                        _ => {}
+                    }
                     self.evidence.push((*evidence, name.clone()));
                 }
                 Effect::Log { text, .. } => self.charge(at, Expense::Stored(text.len()))?,
@@ -267,6 +292,23 @@ impl Occasion<'_> {
 /// Names a line of the code, if it is known.
 pub fn in_code(line: Option<u32>) -> String {
     line.map_or(String::new(), |line| format!(" at line {line} of the code"))
+}
+
+fn oversight(invariant: Invariant, slip: Slip) -> Doubt {
+    let how = match slip {
+        Slip::OverlookedItems => {
+            "reads a Map or Set with `for…in`, `JSON.stringify` or a function such as `Object.keys`, \
+             which find nothing in it; `[...map.keys()]` lists its keys, `[...map.values()]` its \
+             values, and `[...map]` pairs of both"
+        }
+        Slip::NoReturn => {
+            "calls a method such as `every` or `filter` with a function that has no `return`"
+        }
+        Slip::LostFalse => {
+            "returns `false` within `forEach`, which ignores it; use `for…of` instead"
+        }
+    };
+    Doubt::Oversight(invariant, how)
 }
 
 fn after_colon(text: &str) -> String {

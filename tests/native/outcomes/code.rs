@@ -152,7 +152,11 @@ fn an_invariant_that_checks_nothing_is_undecided() {
         ),
         ("nodes.every((it) => it.state.term === 1 && !it.votes[it.id])", HOLDS, "passed"),
         ("console.assert(JSON.stringify(nodes).includes('term'))", HOLDS, "passed"),
-        ("nodes.every((it) => it.state.trem === 1)", FAILS, "is broken"),
+        ("nodes.every((it) => it.state.trem === 1)", UNDECIDED, "reads `.trem` before"),
+        ("nodes.every((it) => it.stat)", UNDECIDED, "reads `stat` before"),
+        ("console.assert(nodes[0].rol, 'no role')", UNDECIDED, "and fails: no role"),
+        ("nodes.every((it) => it.state.term === 2)", FAILS, "is broken"),
+        ("nodes.every((it) => it.votes[it.id] === 1)", FAILS, "is broken"),
     ] {
         expect("check -", &with(check), code, words);
     }
@@ -376,6 +380,9 @@ fn an_invariant_that_overlooks_what_it_checks_is_undecided() {
         nodes.forEach((it) => { if (it.decided.has(2)) return false }); return true => 0, passed
         return nodes.filter(Boolean).every((it) => { return it.decided.has(1) }) => 0, passed
         for (const it of nodes) it.decided.forEach(() => { return false }); return true => 3, within `forEach`
+        return nodes.every((it) => { it.decided.has(1) }) => 3, has no `return`
+        return nodes.every((it) => Object.keys(it.decided).length === 1) => 3, Map or Set
+        for (const it of nodes) console.assert(JSON.stringify(it.decided).includes('n')) => 3, Map or Set
         console.assert(nodes.length < 3, nodes) => 0, passed";
     for line in table.trim().lines() {
         let (body, outcome) = line.rsplit_once(" => ").unwrap();
@@ -396,6 +403,25 @@ fn an_oversight_at_the_top_level_of_given_invariants_is_undecided() {
         invariant | node.invariant('none', () => ids.length === 0)";
     let text = scenario(lines, &format!("node.show({{ count: 1 }}); {ECHO}"));
     expect("check -", &text, UNDECIDED, "the top level of the `invariant |` lines calls a method");
+}
+
+#[test]
+fn a_mistake_excuses_only_the_invariants_that_it_can_mislead() {
+    let with = |given: &str, own: &str| {
+        let code = format!("node.show({{ count: 1 }}); {own}; {ECHO}");
+        scenario(&format!("own_echo; at 0.1s c1 echo a; invariant | {given}"), &code)
+    };
+    let ids = "const ids = Object.keys(new Set(['n1']))";
+    let known = format!("{ids}, _ = node.invariant('known', () => ids.includes('n1'))");
+    expect("check -", &with(&known, ""), UNDECIDED, "the top level");
+    let none = "node.invariant('none', (nodes) => nodes.every((it) => it.count === 0))";
+    for given in [
+        &known,
+        "node.invariant('slip', (nodes) => nodes.every((it) => { it.count }))",
+        "node.invariant('typo', (nodes) => nodes.every((it) => it.cuont))",
+    ] {
+        expect("check -", &with(given, none), FAILS, "“none” is broken");
+    }
 }
 
 #[test]

@@ -12,6 +12,8 @@ class Fields {
   shown = new Set();
   /** @type {Set<string>} */
   missed = new Set();
+  /** @type {Set<string>} What the present check has missed. */
+  lacked = new Set();
 
   /** @param {'node' | 'within'} level */
   constructor(level) {
@@ -48,7 +50,9 @@ class Fields {
 
   /** @param {string} name */
   miss(name) {
-    if (this.shown.has(name) || this.missed.has(name) || this.missed.size === REPORTED_MAX) return;
+    if (this.shown.has(name)) return;
+    if (this.lacked.size < REPORTED_MAX) this.lacked.add(name);
+    if (this.missed.has(name) || this.missed.size === REPORTED_MAX) return;
     this.missed.add(name);
     emit('evidence', `missed ${this.level}`, name);
   }
@@ -62,6 +66,17 @@ export const prototypes = {
   node: ofNodes.watching(Object.prototype),
   object: within.watching(Object.prototype),
 };
+
+/** Forgets what the previous check has missed. */
+export function beginCheck() {
+  ofNodes.lacked.clear();
+  within.lacked.clear();
+}
+
+/** Tells the host what the present check has missed, since that may be why it fails. */
+export function reportLacked() {
+  for (const { level, lacked } of [ofNodes, within]) for (const name of lacked) emit('evidence', `lacked ${level}`, name);
+}
 
 /** @type {Set<string>} Fields with a fallback: `entry.term ?? entry` is meant for texts too. */
 const withFallback = new Set();

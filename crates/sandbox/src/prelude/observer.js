@@ -2,7 +2,7 @@
 
 import { apply, build } from './changes.js';
 import { describe, placeOf, stop } from './errors.js';
-import { noteFallbacks, noteFields, prototypes } from './evidence.js';
+import { beginCheck, noteFallbacks, noteFields, prototypes, reportLacked } from './evidence.js';
 import { emit } from './host.js';
 import { inspect, words } from './inspect.js';
 import { titleOf } from './invariants.js';
@@ -17,6 +17,8 @@ const mirrors = new Map();
 let current = '';
 /** Whether it has called `console.assert` in this check. */
 let hasAsserted = false;
+/** Whether it has failed in this check. */
+let hasFailed = false;
 /** @type {Set<string>} The slips that the host has been told of, each with the name of its invariant. */
 const slips = new Set();
 
@@ -54,7 +56,7 @@ function checkAll() {
   for (const invariant of invariants) {
     const { name, check, memory } = invariant;
     current = name;
-    hasAsserted = false;
+    hasAsserted = hasFailed = false;
     // Each gets copies, so that it may sort them or keep them in its memory.
     const nodes = [];
     for (const id of self.ids) {
@@ -65,10 +67,11 @@ function checkAll() {
       nodes.push(Object.setPrototypeOf(values, prototypes.node));
     }
     const hasNodes = nodes.length > 0;
+    beginCheck();
     try {
       const result = check(nodes, memory);
-      if (!invariant.hasDecided && hasNodes && (hasAsserted || result === true)) noteDecision(invariant);
-      if (result === false) emit('assert', name, '');
+      if (!invariant.hasDecided && hasNodes && (hasAsserted || typeof result === 'boolean')) noteDecision(invariant);
+      if (result === false) fail([]);
       if (result === 0 || result === null || result === '' || Number.isNaN(result)) noteSlip('vague');
       if (result && result !== true) stop(`“${name}” must return true, false or nothing, but returns ${inspect(result, 80, 1)}`);
     } catch (error) {
@@ -97,5 +100,13 @@ export function assert(holds, ...values) {
   checkCondition(holds);
   // Even an empty list counts as true, and so does a message that stands before its condition.
   hasAsserted ||= !Array.isArray(holds) && !(typeof holds === 'string' && typeof values[0] === 'boolean');
-  if (!holds) emit('assert', current, words(values));
+  if (!holds) fail(values);
+}
+
+/** @param {unknown[]} values The message. Only the first failure of a check counts. */
+function fail(values) {
+  if (hasFailed) return;
+  hasFailed = true;
+  reportLacked();
+  emit('assert', current, words(values));
 }

@@ -13,6 +13,8 @@ pub enum Doubt {
     Unproven(&'static str),
     /// This node has answered none of its requests, and the network may have lost them.
     Mute(Rc<str>),
+    /// An invariant has failed, but a mistake of its own may be the cause. The text says which.
+    Unfounded(Rc<str>),
     /// An invariant reads this field of a node, which no node has shown.
     Unshown(Rc<str>),
     /// The same for a field of an object within a shown value.
@@ -97,6 +99,7 @@ impl fmt::Display for Doubt {
             | Doubt::Unproven(why)
             | Doubt::Untested(why)
             | Doubt::Unmeasured(why) => f.write_str(why),
+            Doubt::Unfounded(why) => f.write_str(why),
             Doubt::Unshown(field) => {
                 write!(f, "an invariant reads `{field}`, which no node has shown")
             }

@@ -70,13 +70,15 @@ pub enum Rigour {
     /// All but any invariant that never decides and the oversights of the code's own invariants, as a
     /// result that was handed in may have those.
     Result,
-    /// None: the task was published when a test without a violation always passed.
+    /// Only a failed invariant: the task was published when a test without one, and without another
+    /// violation, always passed.
     Lenient,
 }
 
 impl Rigour {
     fn minds(self, doubt: &Doubt) -> bool {
         match (self, doubt) {
+            (_, Doubt::Unfounded(_)) => true,
             (Rigour::Task, Doubt::Silent(it) | Doubt::Vague(it)) => !it.is_given,
             (Rigour::Result, Doubt::Oversight(it, _)) => it.is_given,
             (Rigour::Lenient, _)

@@ -106,7 +106,9 @@ impl Tried {
     fn new(scenario: Scenario, played: Played) -> Tried {
         let (events, effort) = (played.session.step_count(), played.effort());
         let doubts = played.doubts.clone();
-        let lasts = |doubt: &Doubt| matches!(doubt, Doubt::Lasting(_) | Doubt::Oversight(..));
+        let lasts = |doubt: &Doubt| {
+            matches!(doubt, Doubt::Lasting(_) | Doubt::Unfounded(_) | Doubt::Oversight(..))
+        };
         let undecided = doubts.remaining().any(lasts).into();
         Tried { events, effort, undecided, doubts, scenario, played }
     }
