@@ -106,7 +106,7 @@ pub enum Evidence {
     Missed { is_within: bool },
     /// A node has shown that field.
     Shown { is_within: bool },
-    /// The check that fails next has read this field, which no node has shown so far.
+    /// The invariant that fails next has read this field, which no node has shown so far.
     Lacked { is_within: bool },
 }
 

@@ -142,13 +142,13 @@ impl Invariants {
         Some(oversight(self.invariant(by.clone()), *slip).to_string())
     }
 
-    /// Returns true if the source of the invariants has a word.
+    /// Returns true if the source of the invariants has a word, and it is not the id of a node.
     fn spells(&self, at: Occasion<'_>, name: &str) -> bool {
         let sources = self.known.iter().map(|[_, source]| &**source);
         let is_border = |it: char| !it.is_alphanumeric() && it != '_' && it != '$';
         let mut words =
             sources.chain([at.scripts.observer.code()]).flat_map(|it| it.split(is_border));
-        words.any(|word| word == name)
+        words.any(|word| word == name) && (0..at.peers).all(|it| at.names.name(NodeId(it)) != name)
     }
 
     fn follow(&mut self, at: Occasion<'_>, state: &State) -> Result<(), End> {
@@ -232,7 +232,7 @@ impl Invariants {
                     let subject = format!("the invariant “{invariant}”");
                     let lack = lacked.take().map(|field| {
                         format!(
-                            "{subject} reads `{field}` before any node has shown it, and fails{how}"
+                            "{subject} reads `{field}`, which no node had shown, and fails{how}"
                         )
                     });
                     let Some(why) = self.slip_of(invariant).or(lack) else {

@@ -151,9 +151,12 @@ fn an_invariant_that_checks_nothing_is_undecided() {
             "“x”",
         ),
         ("nodes.every((it) => it.state.term === 1 && !it.votes[it.id])", HOLDS, "passed"),
-        ("console.assert(JSON.stringify(nodes).includes('term'))", HOLDS, "passed"),
-        ("nodes.every((it) => it.state.trem === 1)", UNDECIDED, "reads `.trem` before"),
-        ("nodes.every((it) => it.stat)", UNDECIDED, "reads `stat` before"),
+        ("console.assert(JSON.stringify(nodes[0].state).includes('term'))", HOLDS, "passed"),
+        ("nodes.every((it) => JSON.stringify(it.seen) === '[]')", UNDECIDED, "Map or Set"),
+        ("nodes.every((it) => ['n1'].every((id) => !it.votes[id]))", HOLDS, "passed"),
+        ("nodes.every((it) => ['n1'].every((id) => it.votes[id]))", FAILS, "is broken"),
+        ("nodes.every((it) => it.state.trem === 1)", UNDECIDED, "reads `.trem`, which no node had"),
+        ("nodes.every((it) => it.stat)", UNDECIDED, "reads `stat`, which no node had"),
         ("console.assert(nodes[0].rol, 'no role')", UNDECIDED, "and fails: no role"),
         ("nodes.every((it) => it.state.term === 2)", FAILS, "is broken"),
         ("nodes.every((it) => it.votes[it.id] === 1)", FAILS, "is broken"),
@@ -414,6 +417,10 @@ fn a_mistake_excuses_only_the_invariants_that_it_can_mislead() {
     let ids = "const ids = Object.keys(new Set(['n1']))";
     let known = format!("{ids}, _ = node.invariant('known', () => ids.includes('n1'))");
     expect("check -", &with(&known, ""), UNDECIDED, "the top level");
+    let grows = "node.invariant('grows', (nodes, memory) => \
+        'last' in memory ? nodes[0].count >= memory.last : !(memory.last = nodes[0].cuont))";
+    let counts = "node.on('init', (req) => { node.show({ count: 2 }); node.reply(req, { type: 'init_ok' }) })";
+    expect("check -", &with(grows, counts), UNDECIDED, "reads `cuont`, which no node had");
     let none = "node.invariant('none', (nodes) => nodes.every((it) => it.count === 0))";
     for given in [
         &known,

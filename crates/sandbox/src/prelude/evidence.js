@@ -12,8 +12,10 @@ class Fields {
   shown = new Set();
   /** @type {Set<string>} */
   missed = new Set();
-  /** @type {Set<string>} What the present check has missed. */
+  /** @type {Set<string>} What the present invariant has missed, also in earlier checks. */
   lacked = new Set();
+  /** @type {Map<string, Set<string>>} The same for each invariant. */
+  lackedBy = new Map();
 
   /** @param {'node' | 'within'} level */
   constructor(level) {
@@ -39,6 +41,12 @@ class Fields {
         return Reflect.get(usual, key, object);
       },
     });
+  }
+
+  /** @param {string} invariant */
+  turnTo(invariant) {
+    this.lacked = this.lackedBy.get(invariant) ?? new Set();
+    this.lackedBy.set(invariant, this.lacked);
   }
 
   /** @param {string} name */
@@ -67,15 +75,17 @@ export const prototypes = {
   object: within.watching(Object.prototype),
 };
 
-/** Forgets what the previous check has missed. */
-export function beginCheck() {
-  ofNodes.lacked.clear();
-  within.lacked.clear();
+/** @param {string} invariant The name of the one that reads fields from now on. */
+export function beginCheck(invariant) {
+  ofNodes.turnTo(invariant);
+  within.turnTo(invariant);
 }
 
-/** Tells the host what the present check has missed, since that may be why it fails. */
+/** Tells the host what the present invariant has missed and is still unshown, since that may be why it fails. */
 export function reportLacked() {
-  for (const { level, lacked } of [ofNodes, within]) for (const name of lacked) emit('evidence', `lacked ${level}`, name);
+  for (const { level, lacked, shown } of [ofNodes, within]) {
+    for (const name of lacked) if (!shown.has(name)) emit('evidence', `lacked ${level}`, name);
+  }
 }
 
 /** @type {Set<string>} Fields with a fallback: `entry.term ?? entry` is meant for texts too. */

@@ -67,7 +67,7 @@ function checkAll() {
       nodes.push(Object.setPrototypeOf(values, prototypes.node));
     }
     const hasNodes = nodes.length > 0;
-    beginCheck();
+    beginCheck(name);
     try {
       const result = check(nodes, memory);
       if (!invariant.hasDecided && hasNodes && (hasAsserted || typeof result === 'boolean')) noteDecision(invariant);

@@ -5,7 +5,7 @@ import { noteSlip } from './observer.js';
 
 /** @param {unknown} value It is being read like a plain object. */
 function noteItems(value) {
-  if ((value instanceof Map || value instanceof Set) && value.size > 0) noteSlip('overlooked-items');
+  if (value instanceof Map || value instanceof Set) noteSlip('overlooked-items');
 }
 
 /**
